@@ -4,6 +4,9 @@
 
 export { type DeepMutable, deepFreeze, mutable } from "./cache/guard.ts";
 export { mergeDiff, sameJson } from "./client/merge-diff.ts";
+export * from "./helpers/canonical-json.ts";
+export { fnv1a } from "./helpers/fnv.ts";
+export * from "./helpers/label-selector.ts";
 export { isDnsSubdomain } from "./helpers/names.ts";
 export * from "./object.ts";
 export { isProjected } from "./projected.ts";
@@ -54,6 +57,7 @@ export * from "./children/index.ts";
 export * from "./helpers/conditions.ts";
 export * from "./helpers/finalizers.ts";
 export * from "./helpers/owners.ts";
+export * from "./helpers/peer-lease.ts";
 export { type SlowStart, slowStart } from "./helpers/slow-start.ts";
 export { type Answer, type Answered, createProbes, type Probe, type Probes } from "./probe/probes.ts";
 

@@ -1,8 +1,7 @@
 /** Conversion between v1beta1, which is stored, and v1alpha1 (DSP-213 to 215). */
-import type { KubeObject } from "@quartet/core";
+import { canonicalJson, type KubeObject } from "@quartet/core";
 import { type Conversion, conversion } from "@quartet/core/webhook";
 import type { DaemonSetV1Alpha1 } from "./api.gen.ts";
-import { canonicalJson } from "./desired/canonical.ts";
 import { PARTITIONED_SCALING, PATCHES } from "./desired/keys.ts";
 import { annotatedPatches } from "./desired/patch-source.ts";
 import { isMap, mapOf } from "./json.ts";

@@ -1,8 +1,8 @@
 /** What a DaemonSet makes of a node, without a cluster: the effective template and which patch set what. */
+import { canonicalJson } from "@quartet/core";
 import { itemPath, memberPath, strategicMerge } from "@quartet/strategic-merge";
 import { reviewPatches } from "./admission/patches.ts";
 import type { Labels, PodTemplate } from "./api.ts";
-import { canonicalJson } from "./desired/canonical.ts";
 import { effectiveTemplate } from "./desired/effective-template.ts";
 import { compilePatches } from "./desired/patch-set.ts";
 import { patchSource } from "./desired/patch-source.ts";

@@ -7,8 +7,10 @@ import {
   defineModule,
   type Manager,
   type ObjectKey,
+  peerLeaseSource,
   type Reference,
   type SourceReader,
+  selectorText,
   type ValuesOf,
 } from "@quartet/core";
 import type { Pod } from "@quartet/core/kinds";
@@ -26,7 +28,6 @@ import { databaseLimits } from "./database/connection.ts";
 import { hostRules } from "./database/hosts.ts";
 import { CHILD_LABELS, RECORD_LABELS, recreateRecordName } from "./desired/names.ts";
 import { recordedStatefulSet } from "./desired/recreate.ts";
-import { selectorText } from "./desired/selector.ts";
 import { type NacosResource, settingsOf } from "./desired/settings.ts";
 import { answerBudget, type BaseUrl, podBaseUrl } from "./health/client.ts";
 import { NACOS } from "./kinds.ts";
@@ -34,7 +35,7 @@ import { DEBOUNCE, POD_PROJECTION, secretNames, sourceNames, strangePods } from 
 import { createMemoryStore } from "./reconcile/memory.ts";
 import { createConfigMetrics } from "./reconcile/metrics.ts";
 import { createNodeWatch } from "./reconcile/node-watch.ts";
-import { createPeerWatch, peerLeases } from "./reconcile/peer.ts";
+import { createPeerWatch, PEER_LEASE } from "./reconcile/peer.ts";
 import { createReconciler } from "./reconcile/reconcile.ts";
 import { FLAGS, RIGHTS } from "./rights.ts";
 
@@ -64,7 +65,7 @@ export function createNacosModule({ baseUrl = podBaseUrl }: NacosModuleOptions =
 export const nacosModule: ControllerModule = createNacosModule();
 
 function build(manager: Manager, flags: ValuesOf<typeof FLAGS>, baseUrl: BaseUrl): void {
-  const { clock, namespaces } = manager;
+  const { clock, namespaces, foreignLease } = manager;
   const probes = createProbes(clock, "nacos-probes");
   const nodeWatch = createNodeWatch(clock);
   const reconcile = createReconciler({
@@ -77,11 +78,7 @@ function build(manager: Manager, flags: ValuesOf<typeof FLAGS>, baseUrl: BaseUrl
     skipNodeCheck: flags["nacos-skip-node-check"],
     memories: createMemoryStore(),
     resyncMs: flags["nacos-resync"],
-    peer: createPeerWatch({
-      namespaces,
-      peerNamespace: flags["nacos-peer-namespace"],
-      foreignLease: (namespace, name) => manager.foreignLease(namespace, name),
-    }),
+    peer: createPeerWatch({ namespaces, foreignLease, peerNamespace: flags["nacos-peer-namespace"] }),
   });
   const labelSelector = selectorText({ matchLabels: CHILD_LABELS });
   manager.add(
@@ -95,7 +92,7 @@ function build(manager: Manager, flags: ValuesOf<typeof FLAGS>, baseUrl: BaseUrl
       .owns(CONFIG_MAP, { labelSelector })
       .owns(SECRET, { labelSelector })
       .watches(POD, resourceOfPod, { labelSelector, projection: POD_PROJECTION })
-      .watches(LEASE, () => [], peerLeases(namespaces))
+      .watches(LEASE, () => [], peerLeaseSource({ name: PEER_LEASE, namespaces }))
       .references(CONFIG_MAP, (nacos) => sourceNames(settingsOf(nacos), "ConfigMap"), { debounce: DEBOUNCE })
       .references(SECRET, (nacos) => sourceNames(settingsOf(nacos), "Secret"), { debounce: DEBOUNCE })
       .references(SECRET, (nacos) => secretNames(settingsOf(nacos)))

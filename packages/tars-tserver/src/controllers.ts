@@ -12,19 +12,22 @@ import {
   seconds,
   type ValuesOf,
 } from "@quartet/core";
-import type { Lease } from "@quartet/core/kinds";
+import {
+  type Claim,
+  DAEMON_SET,
+  type Lease,
+  NODE,
+  PERSISTENT_VOLUME_CLAIM,
+  POD,
+  type Pod,
+  SERVICE,
+  STATEFUL_SET,
+} from "@quartet/core/kinds";
 import { isInForce } from "./admission/config.ts";
 import type { TFrameworkConfig, TServer } from "./api.gen.ts";
 import { exitedPod } from "./desired/exited-record.ts";
-import type { Claim, Pod } from "./desired/k8s.ts";
 import type { FLAGS } from "./flags.ts";
 import {
-  CLAIM,
-  DAEMON_SET,
-  NODE,
-  POD,
-  SERVICE,
-  STATEFUL_SET,
   T_ACCOUNT,
   T_CONFIG,
   T_DEPLOY,
@@ -181,7 +184,7 @@ function buildServers(
         ...POD_OPTIONS,
         predicates: [(event) => rememberGone(event, memories, clock)],
       })
-      .watches<Claim>(CLAIM, serverKeyOf, {
+      .watches<Claim>(PERSISTENT_VOLUME_CLAIM, serverKeyOf, {
         labelSelector: `${OWN_SELECTOR},${LOCAL_VOLUME_LABEL}`,
         projection: "metadata",
       })

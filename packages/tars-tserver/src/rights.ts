@@ -1,13 +1,17 @@
 /** What the package may do. */
 import { allow, type Right, reads } from "@quartet/core";
-import { LEASE, MUTATING_WEBHOOK_CONFIGURATION, VALIDATING_WEBHOOK_CONFIGURATION } from "@quartet/core/kinds";
 import {
-  CLAIM,
   DAEMON_SET,
+  LEASE,
+  MUTATING_WEBHOOK_CONFIGURATION,
   NODE,
+  PERSISTENT_VOLUME_CLAIM,
   POD,
   SERVICE,
   STATEFUL_SET,
+  VALIDATING_WEBHOOK_CONFIGURATION,
+} from "@quartet/core/kinds";
+import {
   T_ACCOUNT,
   T_CONFIG,
   T_DEPLOY,
@@ -40,7 +44,7 @@ export const RIGHTS: readonly Right[] = [
   reads(T_TEMPLATE),
   reads(T_FRAMEWORK_CONFIG),
   ...[SERVICE, STATEFUL_SET, DAEMON_SET].map((kind) => allow(kind, REPLACED)),
-  allow(CLAIM, ["get", "list", "watch", "patch", "delete"]),
+  allow(PERSISTENT_VOLUME_CLAIM, ["get", "list", "watch", "patch", "delete"]),
   reads(POD),
   allow(POD, ["patch"], { subresource: "status", when: { flag: "tars-gate-fallback", is: [true] } }),
   reads(LEASE, { names: PEER_LEASES }),

@@ -8,10 +8,9 @@ import type {
   Projection,
   Sources,
 } from "@quartet/core";
-import { LEASE, type Lease } from "@quartet/core/kinds";
+import { LEASE, type Lease, type Pod } from "@quartet/core/kinds";
 import { familyKey, itemKey } from "./admission/config.ts";
 import type { TConfig, TFrameworkConfig, TImage, TServer, TTemplate, TTree } from "./api.gen.ts";
-import type { Pod } from "./desired/k8s.ts";
 import { T_CONFIG, T_FRAMEWORK_CONFIG, T_IMAGE, T_SERVER, T_TEMPLATE, T_TREE } from "./kinds.ts";
 import { APP_LABEL, FRAMEWORK_NAME, SERVER_LABEL, TREE_NAME } from "./labels.ts";
 import { PEER_LEASES, PEER_NAMESPACE } from "./reconcile/peer.ts";

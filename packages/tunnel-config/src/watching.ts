@@ -10,6 +10,7 @@ import {
   type Manager,
   type MapFn,
   type Predicate,
+  peerLeaseSource,
   primaryChanged,
   type Reconcile,
 } from "@quartet/core";
@@ -92,7 +93,7 @@ export function watchSecrets<P extends KubeObject>(
   };
   return builder
     .watches(SECRET, map, { projection: "metadata" })
-    .watches(LEASE, () => [], peerLease(operatorNamespace));
+    .watches(LEASE, () => [], peerLeaseSource(peerLease(operatorNamespace)));
 }
 
 /** Adds a controller that stands still while the peer is at work. */
@@ -104,7 +105,7 @@ export type AddController = <P extends KubeObject>(
 /** Adds controllers that call no API, and so do not ask for access, where the peer is waited for. */
 export function besidePeer(manager: Manager, operatorNamespace: string, check: PeerCheck): AddController {
   return (builder, reconcile) => {
-    const watching = builder.watches(LEASE, () => [], peerLease(operatorNamespace));
+    const watching = builder.watches(LEASE, () => [], peerLeaseSource(peerLease(operatorNamespace)));
     manager.add(watching.complete(whenAlone(check, reconcile)));
   };
 }

@@ -1,6 +1,8 @@
 /** Beside the peer operator, while that is still at work. */
-import { eventually } from "@quartet/testing/stage";
+
+import { eventually, narrowed } from "@quartet/testing/stage";
 import { afterEach, beforeEach, expect, it } from "vitest";
+import { createTunnelModule } from "../src/module.ts";
 import { type Loose, openStage, type TunnelStage } from "./support/stage.ts";
 
 const LEASE = "9f193cf8.cloudflare-operator.io";
@@ -66,4 +68,23 @@ it("TUN-008 while the peer renews its Lease nothing is called and its objects ar
     expect((await stage.get("Ingress", "a")).metadata.finalizers).toBeUndefined();
     expect(await stage.find("DNSRecord", "a-a-example-com")).toBeDefined();
   }, 90_000);
+});
+
+it.each([
+  ["watched", ["list", "watch"], "PeerOperatorActive", /holds the Lease/],
+  ["read at all", ["get", "list", "watch"], "PeerLeaseUnreadable", /is forbidden/],
+])("TUN-008 a Lease that may not be %s does not count as free", async (_, verbs, reason, words) => {
+  await holdLease();
+  await stage.create("ClusterTunnel", "main", { spec: { newTunnel: { name: "main" } } });
+  const module = createTunnelModule();
+  const less = narrowed(module, (verb, of) => !(verbs.includes(verb) && of === "coordination.k8s.io/leases"));
+  await stage.startManager({ kubeconfig: await stage.kubeconfigFor([less]) });
+  await eventually(async () =>
+    expect(await stage.ready("ClusterTunnel", "main")).toMatchObject({
+      status: "False",
+      reason,
+      message: expect.stringMatching(words),
+    }),
+  );
+  expect(stage.cloudflare.state.tunnels.size).toBe(0);
 });

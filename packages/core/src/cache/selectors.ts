@@ -1,8 +1,8 @@
 /** Label and field selectors, evaluated here for objects that have not come back through the watch yet. */
+import { type LabelRequirement, labelMatcher } from "../helpers/label-selector.ts";
 import type { DeepReadonly, KubeObject } from "../object.ts";
 
 type Labels = Readonly<Record<string, string>>;
-type Requirement = (labels: Labels) => boolean;
 
 const SET_REQUIREMENT = /^(\S+)\s+(in|notin)\s*\(([^)]*)\)$/;
 const EQUALITY = /^([^\s!=]+)\s*(==|=|!=)(.*)$/s;
@@ -12,12 +12,11 @@ export function createMatcher(selectors: {
   labelSelector?: string | undefined;
   fieldSelector?: string | undefined;
 }): (object: DeepReadonly<KubeObject>) => boolean {
-  const labels = splitTopLevel(selectors.labelSelector ?? "").map(labelRequirement);
+  const matchExpressions = splitTopLevel(selectors.labelSelector ?? "").map(labelRequirement);
+  const matchesLabels = labelMatcher({ matchExpressions });
   const fields = splitTopLevel(selectors.fieldSelector ?? "").map(fieldRequirement);
-  return (object) => {
-    const own = object.metadata.labels ?? {};
-    return labels.every((matches) => matches(own)) && fields.every((matches) => matches(object));
-  };
+  return (object) =>
+    matchesLabels(object.metadata.labels ?? {}) && fields.every((matches) => matches(object));
 }
 
 /** True when an object carries all the given labels. */
@@ -26,24 +25,22 @@ export function hasLabels(object: DeepReadonly<KubeObject>, labels: Labels): boo
   return Object.entries(labels).every(([name, value]) => own?.[name] === value);
 }
 
-function labelRequirement(text: string): Requirement {
+function labelRequirement(text: string): LabelRequirement {
   const set = SET_REQUIREMENT.exec(text);
   if (set !== null) {
-    const [, name = "", operator, list = ""] = set;
+    const [, key = "", operator, list = ""] = set;
     const values = list.split(",").map((value) => value.trim());
-    const isIn = (labels: Labels): boolean => labels[name] !== undefined && values.includes(labels[name]);
-    return operator === "in" ? isIn : (labels) => !isIn(labels);
+    return { key, operator: operator === "in" ? "In" : "NotIn", values };
   }
   const equality = EQUALITY.exec(text);
   if (equality !== null) {
-    const [, name = "", operator, rest = ""] = equality;
-    const value = rest.trim();
-    return operator === "!=" ? (labels) => labels[name] !== value : (labels) => labels[name] === value;
+    const [, key = "", operator, value = ""] = equality;
+    return { key, operator: operator === "!=" ? "NotIn" : "In", values: [value.trim()] };
   }
   const absent = text.startsWith("!");
-  const name = absent ? text.slice(1).trim() : text;
-  if (/[\s()!=]/.test(name)) throw unreadable("label", text);
-  return (labels) => (labels[name] === undefined) === absent;
+  const key = absent ? text.slice(1).trim() : text;
+  if (/[\s()!=]/.test(key)) throw unreadable("label", text);
+  return { key, operator: absent ? "DoesNotExist" : "Exists" };
 }
 
 /** Supported fields are paths into the object; an absent field reads as the empty string, as on the server. */

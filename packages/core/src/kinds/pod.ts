@@ -69,7 +69,7 @@ export interface PodSpec extends JsonMap {
 }
 
 export interface PodTemplate {
-  metadata: Pick<ObjectMeta, "labels" | "annotations">;
+  metadata: Pick<ObjectMeta, "name" | "labels" | "annotations">;
   spec: PodSpec;
 }
 

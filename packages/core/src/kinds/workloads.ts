@@ -26,11 +26,14 @@ export interface ClaimTemplate extends JsonMap {
 
 export interface Claim extends KubeObject {
   spec: JsonMap;
+  status?: { phase?: string };
 }
 
 export interface StatefulSetSpec extends JsonMap {
   replicas?: number;
   serviceName?: string;
+  podManagementPolicy?: string;
+  updateStrategy?: JsonMap;
   selector: LabelSelector;
   template: PodTemplate;
   volumeClaimTemplates?: ClaimTemplate[];
@@ -72,6 +75,7 @@ export interface Deployment extends KubeObject {
 }
 
 export interface DaemonSetSpec extends JsonMap {
+  updateStrategy?: JsonMap;
   selector: LabelSelector;
   template: PodTemplate;
 }

@@ -1,6 +1,5 @@
 /** Admission of a DaemonSet apart from its patches (DSP-302 to 323), and its defaults (DSP-201 to 203). */
-import type { DeepReadonly } from "@quartet/core";
-import { canonicalJson } from "../desired/canonical.ts";
+import { canonicalJson, type DeepReadonly } from "@quartet/core";
 import { isIntOrPercent } from "../desired/limits.ts";
 import { isReservedKey } from "../desired/placement.ts";
 import { compileSelector, selectorMistakes } from "../desired/selector.ts";

@@ -1,7 +1,6 @@
 /** The annotation that holds what `spec.patches` does, for a definition that drops the field (DSP-207 to 210). */
-import type { DeepReadonly } from "@quartet/core";
+import { canonicalJson, type DeepReadonly } from "@quartet/core";
 import type { NodePatch } from "../api.ts";
-import { canonicalJson } from "../desired/canonical.ts";
 import { PATCHES } from "../desired/keys.ts";
 import { annotatedPatches } from "../desired/patch-source.ts";
 import type { DaemonSet } from "../kinds.ts";

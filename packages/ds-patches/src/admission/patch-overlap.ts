@@ -1,6 +1,6 @@
 /** Patches of one priority that set the same leaf to different values (DSP-369). */
+import { canonicalJson } from "@quartet/core";
 import type { LabelSelector, NodePatch } from "../api.ts";
-import { canonicalJson } from "../desired/canonical.ts";
 import { isMap } from "../json.ts";
 
 /** Keys that tell the items of a list apart. */

@@ -1,7 +1,7 @@
 /** Admission of the patches of a DaemonSet, apart from what the API server itself is asked (DSP-334 to 370). */
+import { canonicalJson, jsonBytes } from "@quartet/core";
 import { strategicMerge, type TypeTable } from "@quartet/strategic-merge";
 import type { LabelSelector, NodePatch, PodTemplate } from "../api.ts";
-import { canonicalJson, jsonBytes } from "../desired/canonical.ts";
 import { applicationOrder } from "../desired/patch-set.ts";
 import { selectorMistakes } from "../desired/selector.ts";
 import { isMap, mapsOf } from "../json.ts";

@@ -1,7 +1,6 @@
 /** Admission of a whole DaemonSet: its spec, its template, its patches, and what the API server says of them. */
-import type { DeepReadonly } from "@quartet/core";
+import { canonicalJson, type DeepReadonly } from "@quartet/core";
 import type { NodePatch } from "../api.ts";
-import { canonicalJson } from "../desired/canonical.ts";
 import { PATCHES } from "../desired/keys.ts";
 import { annotatedPatches, patchSource } from "../desired/patch-source.ts";
 import type { DaemonSet } from "../kinds.ts";

@@ -1,10 +1,9 @@
 /** A pod that OpenKruise creates, with the patches of its node (DSP-906 to 910). */
-import type { Pod } from "@quartet/core/kinds";
+import { canonicalJson } from "@quartet/core";
+import type { Pod, Toleration } from "@quartet/core/kinds";
 import type { JsonMap } from "@quartet/strategic-merge";
-import { canonicalJson } from "../desired/canonical.ts";
 import { effectiveTemplate } from "../desired/effective-template.ts";
 import { COMBINED_HASH } from "../desired/keys.ts";
-import type { Toleration } from "../desired/objects.ts";
 import type { PatchMatch } from "../desired/patch-set.ts";
 import { patchAnnotations } from "../desired/pod.ts";
 import { withDefaultTolerations } from "../desired/tolerations.ts";

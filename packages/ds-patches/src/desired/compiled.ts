@@ -1,15 +1,14 @@
 /** A DaemonSet made ready for many nodes: selectors compiled, templates and eligibility by set of patches (DSP-1041). */
-import type { DeepReadonly } from "@quartet/core";
+import { canonicalJson, type DeepReadonly, type LabelMatcher } from "@quartet/core";
 import type { Labels, NodePatch, PodTemplate } from "../api.ts";
 import type { DaemonSet } from "../kinds.ts";
-import { canonicalJson } from "./canonical.ts";
 import { createTemplateCache, type EffectiveTemplate } from "./effective-template.ts";
 import { compileEligibility, type Eligibility } from "./eligibility.ts";
 import { goTemplate } from "./go-template.ts";
 import { compilePreDelete, type PreDelete } from "./lifecycle.ts";
 import type { NodeFacts } from "./objects.ts";
 import { compilePatches, type PatchMask, type PatchMatch, type PatchSet } from "./patch-set.ts";
-import { compileSelector, type LabelMatcher } from "./selector.ts";
+import { compileSelector } from "./selector.ts";
 
 export interface Compiled {
   readonly generation: number;

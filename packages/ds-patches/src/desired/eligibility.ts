@@ -1,9 +1,12 @@
 /** On which nodes a template may run (DSP-717 to 723). */
+
+import type { LabelMatcher } from "@quartet/core";
+import type { Toleration } from "@quartet/core/kinds";
 import type { JsonMap } from "@quartet/strategic-merge";
 import type { LabelSelector, Labels, PodTemplate } from "../api.ts";
 import { mapOf } from "../json.ts";
-import type { NodeFacts, Toleration } from "./objects.ts";
-import { compileSelector, type LabelMatcher } from "./selector.ts";
+import type { NodeFacts } from "./objects.ts";
+import { compileSelector } from "./selector.ts";
 import { tolerates, withDefaultTolerations } from "./tolerations.ts";
 
 export interface Eligibility {

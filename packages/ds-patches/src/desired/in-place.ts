@@ -1,10 +1,9 @@
 /** Which pods can be brought to another template without being made anew, and when that is done (DSP-817 to 826). */
-import type { DeepReadonly } from "@quartet/core";
+import { canonicalJson, type DeepReadonly } from "@quartet/core";
 import type { ContainerStatus, Pod } from "@quartet/core/kinds";
 import type { JsonMap } from "@quartet/strategic-merge";
 import type { PodTemplate } from "../api.ts";
 import { mapOf, mapsOf } from "../json.ts";
-import { canonicalJson } from "./canonical.ts";
 import { goTemplate } from "./go-template.ts";
 import { IN_PLACE_STATE } from "./keys.ts";
 

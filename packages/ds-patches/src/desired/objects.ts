@@ -1,19 +1,6 @@
 /** The parts of nodes and pods that decisions are made on. */
+import type { Taint } from "@quartet/core/kinds";
 import type { Labels } from "../api.ts";
-
-export interface Taint {
-  readonly key: string;
-  readonly value?: string;
-  readonly effect: string;
-}
-
-export interface Toleration {
-  key?: string;
-  operator?: string;
-  value?: string;
-  effect?: string;
-  tolerationSeconds?: number;
-}
 
 export interface NodeFacts {
   readonly name: string;

@@ -1,8 +1,9 @@
 /** The patches of a DaemonSet, compiled: which of them a node gets, in which order (DSP-501 to 505, 1041). */
+
 import { createHash } from "node:crypto";
+import { canonicalJson, type LabelMatcher } from "@quartet/core";
 import type { Labels, NodePatch } from "../api.ts";
-import { canonicalJson } from "./canonical.ts";
-import { compileSelector, type LabelMatcher } from "./selector.ts";
+import { compileSelector } from "./selector.ts";
 
 /** Hexadecimal digits of a patch hash. */
 const HASH_LENGTH = 16;

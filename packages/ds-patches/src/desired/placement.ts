@@ -1,8 +1,8 @@
 /** What a patch must leave alone, since a pod of a DaemonSet stays on its node (DSP-350 to 354, 512). */
+import { canonicalJson } from "@quartet/core";
 import type { JsonMap } from "@quartet/strategic-merge";
 import type { PodTemplate } from "../api.ts";
 import { mapOf } from "../json.ts";
-import { canonicalJson } from "./canonical.ts";
 
 export interface PlacementProblem {
   /** From the template, as `spec.nodeName`. */

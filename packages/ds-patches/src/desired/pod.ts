@@ -1,6 +1,6 @@
 /** The pod of a node (DSP-508, 509, 725). */
 import { controllerReference } from "@quartet/core";
-import type { Pod } from "@quartet/core/kinds";
+import type { Pod, Toleration } from "@quartet/core/kinds";
 import type { JsonMap } from "@quartet/strategic-merge";
 import type { PodTemplate } from "../api.ts";
 import { mapOf } from "../json.ts";
@@ -14,7 +14,6 @@ import {
   TEMPLATE_GENERATION,
   TEMPLATE_GENERATION_ANNOTATION,
 } from "./keys.ts";
-import type { Toleration } from "./objects.ts";
 import type { PatchMatch } from "./patch-set.ts";
 import { strategyOf } from "./strategy.ts";
 import { withDefaultTolerations } from "./tolerations.ts";

@@ -1,8 +1,8 @@
 /** The bytes of `ControllerRevision.data`, and which template they stand for (DSP-604 to 606, 610). */
+import { canonicalJson } from "@quartet/core";
 import type { JsonMap } from "@quartet/strategic-merge";
 import type { NodePatch, PodTemplate } from "../api.ts";
 import { isMap } from "../json.ts";
-import { canonicalJson } from "./canonical.ts";
 import { goTemplate } from "./go-template.ts";
 import { shortHash } from "./patch-set.ts";
 

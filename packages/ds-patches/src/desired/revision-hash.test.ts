@@ -1,5 +1,6 @@
+import { fnv1a } from "@quartet/core";
 import { expect, it } from "vitest";
-import { fnv1a, revisionHash, safeEncoded } from "./revision-hash.ts";
+import { revisionHash, safeEncoded } from "./revision-hash.ts";
 
 it("DSP-607 the name of a revision is FNV-1a in letters that spell nothing", () => {
   expect(fnv1a("")).toBe(2166136261);

@@ -1,8 +1,8 @@
 /** Label selectors of nodes and pods: what they match, and what is wrong with them (DSP-304, 501 to 504). */
-import type { LabelSelector, Labels, SelectorRequirement } from "../api.ts";
+import { type LabelMatcher, labelMatcher } from "@quartet/core";
+import type { LabelSelector } from "../api.ts";
+import { isMap } from "../json.ts";
 import { isLabelKey, isLabelValue } from "./label-syntax.ts";
-
-export type LabelMatcher = (labels: Labels) => boolean;
 
 /** A mistake in a selector; `path` leads from the selector to it. */
 export interface SelectorMistake {
@@ -17,7 +17,7 @@ const SHOWN = 80;
 
 /** All mistakes of a selector; none for a selector that can be compiled. */
 export function selectorMistakes(selector: unknown): SelectorMistake[] {
-  if (!isObject(selector)) return [{ path: "", message: "must be an object" }];
+  if (!isMap(selector)) return [{ path: "", message: "must be an object" }];
   const { matchLabels = {}, matchExpressions = [], ...others } = selector;
   return [
     ...Object.keys(others).map((key) => ({ path: `.${key}`, message: "unknown field" })),
@@ -32,38 +32,12 @@ export function selectorMistakes(selector: unknown): SelectorMistake[] {
  */
 export function compileSelector(selector: LabelSelector | null | undefined): LabelMatcher | undefined {
   if (selector === null || selector === undefined) return () => false;
-  if (selectorMistakes(selector).length > 0) return undefined;
-  const equalities = Object.entries(selector.matchLabels ?? {}).map(
-    ([key, value]): LabelMatcher =>
-      (labels) =>
-        labelOf(labels, key) === value,
-  );
-  const requirements = (selector.matchExpressions ?? []).map(compileRequirement);
-  const all = [...equalities, ...requirements];
-  return (labels) => all.every((matches) => matches(labels));
-}
-
-function compileRequirement({ key, operator, values = [] }: SelectorRequirement): LabelMatcher {
-  const listed = new Set(values);
-  const isListed: LabelMatcher = (labels) => {
-    const value = labelOf(labels, key);
-    return value !== undefined && listed.has(value);
-  };
-  switch (operator) {
-    case "In":
-      return isListed;
-    case "NotIn":
-      return (labels) => !isListed(labels);
-    case "Exists":
-      return (labels) => labelOf(labels, key) !== undefined;
-    default:
-      return (labels) => labelOf(labels, key) === undefined;
-  }
+  return selectorMistakes(selector).length > 0 ? undefined : labelMatcher(selector);
 }
 
 function labelMistakes(matchLabels: unknown): SelectorMistake[] {
   const path = ".matchLabels";
-  if (!isObject(matchLabels)) return [{ path, message: "must be an object" }];
+  if (!isMap(matchLabels)) return [{ path, message: "must be an object" }];
   return Object.entries(matchLabels).flatMap(([key, value]) => [
     ...keyMistakes(key, path),
     ...valueMistakes(value, `${path}[${shown(key)}]`),
@@ -75,7 +49,7 @@ function expressionMistakes(expressions: unknown): SelectorMistake[] {
   if (!Array.isArray(expressions)) return [{ path: list, message: "must be a list" }];
   return expressions.flatMap((expression: unknown, index) => {
     const path = `${list}[${index}]`;
-    if (!isObject(expression)) return [{ path, message: "must be an object" }];
+    if (!isMap(expression)) return [{ path, message: "must be an object" }];
     const { key, operator, values } = expression;
     const named = typeof key === "string" ? keyMistakes(key, `${path}.key`) : [required(`${path}.key`)];
     if (typeof operator !== "string") return [...named, required(`${path}.operator`)];
@@ -124,13 +98,4 @@ function required(path: string): SelectorMistake {
 
 function shown(text: string): string {
   return JSON.stringify(text.length > SHOWN ? `${text.slice(0, SHOWN)}…` : text);
-}
-
-/** The value of a label that the object itself holds. */
-function labelOf(labels: Labels, key: string): string | undefined {
-  return Object.hasOwn(labels, key) ? labels[key] : undefined;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

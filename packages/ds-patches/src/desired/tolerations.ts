@@ -1,5 +1,5 @@
 /** Tolerations of daemon pods, and what they tolerate (DSP-719 to 724). */
-import type { Taint, Toleration } from "./objects.ts";
+import type { Taint, Toleration } from "@quartet/core/kinds";
 
 /** What every daemon pod tolerates, in this order (upstream: the DaemonSet controller). */
 const DEFAULTS: readonly (readonly [key: string, effect: string])[] = [

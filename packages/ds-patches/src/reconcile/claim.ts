@@ -9,10 +9,10 @@ import {
   type Kind,
   type KubeObject,
   keyOf,
+  type LabelMatcher,
   type OwnerReference,
   type ReconcileContext,
 } from "@quartet/core";
-import type { LabelMatcher } from "../desired/selector.ts";
 import { DAEMON_SET, type DaemonSet } from "../kinds.ts";
 import { inBatches } from "./batches.ts";
 import { type Done, NOTHING, toldOf, type Work } from "./work.ts";

@@ -1,8 +1,14 @@
 /** The history: a revision for each template, and one for each list of patches (DSP-604 to 612). */
-import { controllerReference, isAlreadyExists, isProblem, keyOf, type Problem } from "@quartet/core";
+import {
+  canonicalJson,
+  controllerReference,
+  isAlreadyExists,
+  isProblem,
+  keyOf,
+  type Problem,
+} from "@quartet/core";
 import { CONTROLLER_REVISION, type ControllerRevision } from "@quartet/core/kinds";
 import type { PodTemplate } from "../api.ts";
-import { canonicalJson } from "../desired/canonical.ts";
 import { effectiveTemplate } from "../desired/effective-template.ts";
 import { goTemplate } from "../desired/go-template.ts";
 import {

@@ -1,5 +1,6 @@
+import { canonicalJson } from "@quartet/core";
 import { describe, expect, it } from "vitest";
-import { canonicalJson, versionDigest } from "./digest.ts";
+import { versionDigest } from "./digest.ts";
 
 describe("fingerprint of the spec", () => {
   it("NACOS-917 gives the rule book's value, whatever the order of the fields", () => {

@@ -1,8 +1,7 @@
 /** The StatefulSet: as it is created, and what an existing one needs. */
-import { type DeepReadonly, sameJson } from "@quartet/core";
+import { canonicalJson, type DeepReadonly, sameJson } from "@quartet/core";
 import type { JsonMap, PodTemplate, StatefulSet } from "@quartet/core/kinds";
 import { carryTemplate, overLive, templateDifference } from "@quartet/pod-template";
-import { canonicalJson } from "./digest.ts";
 import { metadataOf, metadataOver } from "./family.ts";
 import {
   CONFIG_DIGEST_ANNOTATION,

@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { canonicalJson } from "@quartet/core";
 import type { JsonMap, StatefulSet } from "@quartet/core/kinds";
 import { difference } from "@quartet/pod-template";
 import { describe, expect, it } from "vitest";
@@ -14,7 +15,6 @@ import {
   peerCases,
   templateOf,
 } from "../fixtures.testkit.ts";
-import { canonicalJson } from "./digest.ts";
 import { settingsOf } from "./settings.ts";
 import { podTemplate } from "./template.ts";
 import { type MountedConfig, mountedConfig } from "./volumes.ts";

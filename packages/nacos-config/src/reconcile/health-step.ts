@@ -1,8 +1,7 @@
 /** Asks the nodes whether they form a healthy installation. */
-import type { DeepReadonly } from "@quartet/core";
+import { canonicalJson, type DeepReadonly } from "@quartet/core";
 import type { StatefulSet } from "@quartet/core/kinds";
 import type { ReadyConfig } from "../desired/config.ts";
-import { canonicalJson } from "../desired/digest.ts";
 import { type Notice, warning } from "../desired/notice.ts";
 import { CLIENT_PORT } from "../desired/ports.ts";
 import { checkCluster, knownVersion } from "../health/check.ts";

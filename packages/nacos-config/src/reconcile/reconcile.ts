@@ -64,7 +64,7 @@ export function createReconciler(options: ReconcilerOptions): Reconcile {
     if (silent) return reportPeer(resource, ctx, tools.clock);
     if (!resource.status?.phase && ctx.dryRun !== true) {
       const status = { ...resource.status, ...firstStatus() };
-      await ctx.client.patchStatus(NACOS, resource, status, { signal: ctx.signal });
+      await ctx.client.patchStatus(NACOS, resource, status);
       return { requeueAfter: FIRST_PASS_DELAY_MS, exact: true };
     }
     const memory = memories.of(keyToString(key), resource.metadata.uid ?? "");
@@ -82,7 +82,7 @@ async function reportException(resource: NacosResource, ctx: ReconcileContext, c
   const message = "the pass failed unexpectedly; see the operator's log";
   const event = recordEvent(resource.status?.event ?? [], EVENT_CODES.other, message, seconds(clock.now()));
   try {
-    await ctx.client.patchStatus(NACOS, resource, { ...resource.status, event }, { signal: ctx.signal });
+    await ctx.client.patchStatus(NACOS, resource, { ...resource.status, event });
   } catch {
     // The first error tells more than the failure to report it.
   }
@@ -117,7 +117,7 @@ async function pass(run: Pass, resyncMs: number): Promise<Result> {
   const wait = isMoving(outcome, status) ? collect(memory, previous, status, clock.now()) : 0;
   if (wait > 0) return { ...tellSteps(run), requeueAfter: Math.min(wait, next.requeueAfter ?? wait) };
   delete memory.collectingSince;
-  await ctx.client.patchStatus(NACOS, resource, status, { signal: ctx.signal });
+  await ctx.client.patchStatus(NACOS, resource, status);
   tell(run, config, status);
   return next;
 }

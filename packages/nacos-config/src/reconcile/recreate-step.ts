@@ -1,5 +1,13 @@
 /** Gives a StatefulSet other claim templates without touching its pods. */
-import { type DeepReadonly, isForbidden, isInvalid, isProblem, type Problem, sameJson } from "@quartet/core";
+import {
+  type DeepReadonly,
+  isForbidden,
+  isInvalid,
+  isProblem,
+  type Problem,
+  sameJson,
+  selectorText,
+} from "@quartet/core";
 import {
   type Claim,
   type ClaimTemplate,
@@ -14,7 +22,6 @@ import { storageOf, type VolumeChange } from "../desired/claims.ts";
 import { recreateRecordName } from "../desired/names.ts";
 import { normal, warning } from "../desired/notice.ts";
 import { type RecreateRecord, recordedStatefulSet, recreateRecord } from "../desired/recreate.ts";
-import { selectorText } from "../desired/selector.ts";
 import { claimTemplates } from "../desired/volumes.ts";
 import { EVENT_CODES, type StepFailure } from "../status/outcome.ts";
 import { failureOf, podSpecFailure } from "./failure.ts";

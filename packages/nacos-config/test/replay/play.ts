@@ -1,4 +1,5 @@
 /** Plays a recorded case: takes its steps and compares what comes of them with what the peer made. */
+import { canonicalJson } from "@quartet/core";
 import type { TestClient } from "@quartet/testing";
 import {
   type Arena,
@@ -10,7 +11,6 @@ import {
   type Scene,
   take,
 } from "@quartet/testing/replay";
-import { canonicalJson } from "../../src/desired/digest.ts";
 import { ownDecisions, unexcused } from "./decisions.ts";
 import type { RecordedCase, TraceEntry } from "./format.ts";
 import { normalChild } from "./normal.ts";

@@ -3,7 +3,6 @@ import {
   type CommandContext,
   createCache,
   type DeepReadonly,
-  defineKind,
   type Informer,
   type InformerOptions,
   isAlreadyExists,
@@ -13,17 +12,19 @@ import {
   type KubeObject,
   sleep,
 } from "@quartet/core";
-import { STORAGE_CLASS as STORAGE_CLASS_KIND } from "@quartet/core/kinds";
-import { CLAIM, NODE } from "../kinds.ts";
+import {
+  NODE,
+  PERSISTENT_VOLUME,
+  PERSISTENT_VOLUME_CLAIM,
+  STORAGE_CLASS as STORAGE_CLASS_KIND,
+} from "@quartet/core/kinds";
 import { LOCAL_VOLUME_LABEL, STORAGE_CLASS } from "../labels.ts";
 import { createBell } from "./bell.ts";
 import type { Folders } from "./folders.ts";
 import { type Action, plan } from "./plan.ts";
 import type { Volume } from "./volume.ts";
 
-const VOLUME: Kind<Volume> = defineKind<Volume>({
-  ...{ group: "", version: "v1", kind: "PersistentVolume", plural: "persistentvolumes", namespaced: false },
-});
+const VOLUME = PERSISTENT_VOLUME as Kind<Volume>;
 /** Longest pause between two looks, ms: the time within which a changed mode is applied (LV-008). */
 const PAUSE_MS = 30_000;
 /** Changes come in bursts, ms. */
@@ -51,7 +52,7 @@ export async function runAgent(options: AgentOptions): Promise<void> {
   };
   const labelSelector = LOCAL_VOLUME_LABEL;
   const nodes = open(NODE, { fieldSelector: `metadata.name=${node}` });
-  const claims = open(CLAIM, { labelSelector });
+  const claims = open(PERSISTENT_VOLUME_CLAIM, { labelSelector });
   const volumes = open(VOLUME, { labelSelector });
   const classes = open(STORAGE_CLASS_KIND, { fieldSelector: `metadata.name=${STORAGE_CLASS}` });
   const told = new Set<string>();

@@ -1,7 +1,8 @@
+import { fnv1a } from "@quartet/core";
+import type { Claim, Node } from "@quartet/core/kinds";
 import { describe, expect, it } from "vitest";
-import type { Claim, Node } from "../desired/k8s.ts";
 import { plan, type State } from "./plan.ts";
-import { fnv1a, type Volume, volumeFor, wantedBy } from "./volume.ts";
+import { type Volume, volumeFor, wantedBy } from "./volume.ts";
 
 const NOW = Date.UTC(2024, 0, 2);
 const HOST = "/host";

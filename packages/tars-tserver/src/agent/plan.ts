@@ -1,9 +1,9 @@
 /** What the agent of a node has to do (LV-002 to 014). */
-import type { DeepReadonly } from "@quartet/core";
-import type { Claim, Node } from "../desired/k8s.ts";
+
+import { type DeepReadonly, fnv1a } from "@quartet/core";
+import type { Claim, Node } from "@quartet/core/kinds";
 import { DELAY_BIND_CLAIM, NODE_LABEL, STORAGE_CLASS } from "../labels.ts";
 import {
-  fnv1a,
   folderOf,
   isOn,
   type Ownership,

@@ -1,6 +1,7 @@
 /** Local volumes: names, folders and objects (LV-003 to 005). */
-import type { DeepReadonly, KubeObject } from "@quartet/core";
-import type { Claim } from "../desired/k8s.ts";
+
+import { type DeepReadonly, fnv1a, type KubeObject } from "@quartet/core";
+import type { Claim } from "@quartet/core/kinds";
 import {
   APP_LABEL,
   LOCAL_VOLUME_GID_ANNOTATION,
@@ -17,8 +18,6 @@ const PROVISIONED_BY = "pv.kubernetes.io/provisioned-by";
 const HOSTNAME = "kubernetes.io/hostname";
 /** Value of a label; nothing that leads out of a folder. */
 const PART = /^[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
-const FNV_OFFSET = 0x811c9dc5;
-const FNV_PRIME = 0x01000193;
 const RADIX_HEX = 16;
 const RADIX_OCTAL = 8;
 
@@ -76,13 +75,6 @@ export function folderOf({ namespace, app, server, mount }: Wanted): string {
 export function volumeName({ namespace, app, server, mount }: Wanted, node: string): string {
   const hash = fnv1a(`${node}${STORAGE_CLASS}`).toString(RADIX_HEX);
   return `${namespace}-${mount}-${app.toLowerCase()}-${server.toLowerCase()}-${hash}`;
-}
-
-/** FNV-1a of 32 bits. */
-export function fnv1a(text: string): number {
-  let hash = FNV_OFFSET;
-  for (const byte of Buffer.from(text, "utf8")) hash = Math.imul(hash ^ byte, FNV_PRIME) >>> 0;
-  return hash;
 }
 
 /** Owner and mode that the annotations of a claim ask for; what cannot be read counts as not given. */

@@ -1,7 +1,8 @@
 /** Which nodes the pods may run on (MAP-060 to 065, MAP-081). */
+
 import type { DeepReadonly } from "@quartet/core";
+import type { JsonMap } from "@quartet/core/kinds";
 import { ABILITY_LABEL_PREFIX, NODE_LABEL_PREFIX, serverLabels } from "../labels.ts";
-import type { JsonMap } from "./k8s.ts";
 import type { ServerModel } from "./model.ts";
 
 /** Weights of preferred nodes: the server's own before those of its application. */

@@ -1,6 +1,6 @@
+import type { Pod } from "@quartet/core/kinds";
 import { expect, it } from "vitest";
 import { isRouted, podStates } from "./endpoint-status.ts";
-import type { Pod } from "./k8s.ts";
 
 const pod = (name: string, conditions: object[] = [], metadata: object = {}): Pod =>
   ({

@@ -1,10 +1,10 @@
 /** State of a server's pods, as the registry reads it (R-070 to 075). */
 
 import type { DeepReadonly } from "@quartet/core";
+import type { Pod, PodCondition } from "@quartet/core/kinds";
 import { isMap } from "@quartet/pod-template";
 import type { TEndpoint } from "../api.gen.ts";
 import { ACTIVE_GATE, RELEASE_LABEL } from "../labels.ts";
-import type { Pod, PodCondition } from "./k8s.ts";
 
 export type PodState = NonNullable<TEndpoint["status"]>["pods"][number];
 type ContainerState = NonNullable<PodState["containerStatuses"]>[number];

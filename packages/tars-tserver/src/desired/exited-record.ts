@@ -1,8 +1,9 @@
 /** Pods that have ended, newest first (R-080 to 082). */
+
 import type { DeepReadonly } from "@quartet/core";
+import type { Pod } from "@quartet/core/kinds";
 import type { TExitedRecord } from "../api.gen.ts";
 import { RELEASE_LABEL } from "../labels.ts";
-import type { Pod } from "./k8s.ts";
 
 export type ExitedPod = TExitedRecord["pods"][number];
 

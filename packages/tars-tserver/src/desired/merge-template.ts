@@ -1,8 +1,9 @@
 /** Puts the managed fields of a template into a live one, whose other fields stay (MAP-046, 047, 054, 058). */
+
 import type { DeepReadonly } from "@quartet/core";
+import type { Container, ContainerPort, JsonMap, PodSpec, PodTemplate } from "@quartet/core/kinds";
 import { templateDifference } from "@quartet/pod-template";
 import { NODE_CONTAINER, RELEASE_LABEL, UNRELEASED_LABEL } from "../labels.ts";
-import type { Container, ContainerPort, JsonMap, PodSpec, PodTemplate } from "./k8s.ts";
 
 /** Members of the pod that are as wanted or absent. */
 const POD_FIELDS = [
@@ -73,8 +74,8 @@ function mergedPod(wanted: PodSpec, live: PodSpec): PodSpec {
   if (init.length === 0) delete spec.initContainers;
   else spec.initContainers = init;
   spec.volumes = [...(wanted.volumes as Named[]), ...foreignVolumes(wanted, live)];
-  const { [UNRELEASED_LABEL]: _held, ...selector } = (live.nodeSelector ?? {}) as JsonMap;
-  const nodeSelector = { ...selector, ...(wanted.nodeSelector as JsonMap | undefined) };
+  const { [UNRELEASED_LABEL]: _held, ...selector } = live.nodeSelector ?? {};
+  const nodeSelector = { ...selector, ...wanted.nodeSelector };
   if (Object.keys(nodeSelector).length === 0) delete spec.nodeSelector;
   else spec.nodeSelector = nodeSelector;
   return spec;

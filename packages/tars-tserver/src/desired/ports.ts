@@ -1,5 +1,5 @@
 /** Ports of the Service and of the main container (MAP-012 to 015, MAP-050 to 058). */
-import type { ContainerPort, ServicePort } from "./k8s.ts";
+import type { ContainerPort, ServicePort } from "@quartet/core/kinds";
 import type { NamedPort, ServerModel } from "./model.ts";
 
 /** How container ports are named: as the servants are, or as the peer names them (D8). */

@@ -1,8 +1,8 @@
 import type { DeepReadonly } from "@quartet/core";
+import type { StatefulSet } from "@quartet/core/kinds";
 import { describe, expect, it } from "vitest";
 import type { TServer } from "../api.gen.ts";
 import { echoServer, webServer } from "../fixtures.testkit.ts";
-import type { StatefulSet } from "./k8s.ts";
 import { modelOf } from "./model.ts";
 import { containerPorts } from "./ports.ts";
 import { type Step, syncService, syncStatefulSet } from "./sync.ts";

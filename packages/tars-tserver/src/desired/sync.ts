@@ -1,8 +1,9 @@
 /** What is to be done about each child, decided by its live form (tars.md 6 and 7). */
+
 import { type DeepReadonly, type KubeObject, sameJson } from "@quartet/core";
+import type { ClaimTemplate, ContainerPort, DaemonSet, Service, StatefulSet } from "@quartet/core/kinds";
 import { difference } from "@quartet/pod-template";
 import { DELAY_BIND_CLAIM } from "../labels.ts";
-import type { ClaimTemplate, ContainerPort, DaemonSet, Service, StatefulSet } from "./k8s.ts";
 import { mergeTemplate } from "./merge-template.ts";
 
 /** How a child is brought to what is wanted. */

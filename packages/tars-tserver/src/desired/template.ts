@@ -1,4 +1,5 @@
 /** The pod template of both workloads (MAP-030 to 048). */
+import type { Container, EnvVar, JsonMap, PodTemplate } from "@quartet/core/kinds";
 import {
   ACTIVE_GATE,
   NO_IMAGE,
@@ -8,7 +9,6 @@ import {
   UNRELEASED_LABEL,
 } from "../labels.ts";
 import { daemonAffinity, statefulAffinity } from "./affinity.ts";
-import type { Container, JsonMap, PodTemplate } from "./k8s.ts";
 import type { NodeImage, ServerModel } from "./model.ts";
 import { containerPorts, type PortStyle } from "./ports.ts";
 import { mountsOf, volumesOf, workDirMount } from "./volumes.ts";
@@ -66,7 +66,7 @@ function pullSecrets({ isTars, released }: ServerModel, { nodeImage }: TemplateI
   return [...new Set([released.secret, node].flatMap((secret) => (secret ? [secret] : [])))];
 }
 
-const fromField = (name: string, fieldPath: string): JsonMap => ({
+const fromField = (name: string, fieldPath: string): EnvVar => ({
   name,
   valueFrom: { fieldRef: { apiVersion: "v1", fieldPath } },
 });

@@ -1,5 +1,7 @@
 /** Volumes, mounts and claim templates (MAP-066, 067, 070 to 072, 082). */
+
 import { controllerReference } from "@quartet/core";
+import type { ClaimTemplate, JsonMap, Volume, VolumeMount } from "@quartet/core/kinds";
 import { T_SERVER } from "../kinds.ts";
 import {
   DELAY_BIND_CLAIM,
@@ -9,7 +11,6 @@ import {
   TIMEZONE_VOLUME,
   WORK_DIR_VOLUME,
 } from "../labels.ts";
-import type { ClaimTemplate, JsonMap } from "./k8s.ts";
 import type { Mount, ServerModel } from "./model.ts";
 
 /** Folder that tarsnode and the server share. */
@@ -24,17 +25,17 @@ export function isClaimed({ source }: Mount): boolean {
 }
 
 /** Volumes of the pod template. */
-export function volumesOf({ k8s, isTars }: ServerModel): JsonMap[] {
+export function volumesOf({ k8s, isTars }: ServerModel): Volume[] {
   const mounted = (k8s.mounts ?? []).filter((mount) => !isClaimed(mount));
   return [
     ...mounted.map(({ name, source }) => ({ name, ...structuredClone(source as JsonMap | undefined) })),
     { name: TIMEZONE_VOLUME, hostPath: { path: TIMEZONE_FILE, type: "" } },
     ...(isTars ? [{ name: WORK_DIR_VOLUME, emptyDir: {} }] : []),
-  ] as JsonMap[];
+  ] as Volume[];
 }
 
 /** Mounts of the main container; those of claims only where there are claims. */
-export function mountsOf({ k8s, isTars }: ServerModel, { claims }: { claims: boolean }): JsonMap[] {
+export function mountsOf({ k8s, isTars }: ServerModel, { claims }: { claims: boolean }): VolumeMount[] {
   const mounts = (k8s.mounts ?? []).filter((mount) => claims || !isClaimed(mount));
   return [
     ...mounts.map(({ name, mountPath, readOnly, subPath, subPathExpr, mountPropagation }) => ({
@@ -47,11 +48,11 @@ export function mountsOf({ k8s, isTars }: ServerModel, { claims }: { claims: boo
     })),
     { name: TIMEZONE_VOLUME, mountPath: TIMEZONE_FILE },
     ...(isTars ? [workDirMount()] : []),
-  ];
+  ] as VolumeMount[];
 }
 
 /** Mount of the folder that tarsnode and the server share. */
-export function workDirMount(): JsonMap {
+export function workDirMount(): VolumeMount {
   return { name: WORK_DIR_VOLUME, mountPath: WORK_DIR };
 }
 

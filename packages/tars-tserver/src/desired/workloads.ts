@@ -1,9 +1,10 @@
 /** Service, StatefulSet and DaemonSet of a server, with all fields that this package manages (tars.md 6). */
+
 import { controllerReference, type DeepReadonly, type ObjectMeta } from "@quartet/core";
+import type { DaemonSet, JsonMap, Service, StatefulSet } from "@quartet/core/kinds";
 import type { TServer } from "../api.gen.ts";
 import { T_SERVER } from "../kinds.ts";
 import { serverLabels } from "../labels.ts";
-import type { DaemonSet, JsonMap, Service, StatefulSet } from "./k8s.ts";
 import { modelOf, type ServerModel } from "./model.ts";
 import { servicePorts } from "./ports.ts";
 import { effectiveReplicas } from "./replicas.ts";

@@ -1,5 +1,12 @@
 /** Validation of TConfigs, which also marks the versions that a new one takes the place of (V-040 to 052). */
-import { type DeepReadonly, isConflict, isNotFound, type KubeObject, messageOf } from "@quartet/core";
+import {
+  type DeepReadonly,
+  isConflict,
+  isNotFound,
+  type KubeObject,
+  messageOf,
+  selectorText,
+} from "@quartet/core";
 import type { AdmissionContext, Refusal } from "@quartet/core/webhook";
 import {
   type ConfigFacts,
@@ -27,7 +34,7 @@ import {
   POD_SEQ_LABEL,
   SERVER_LABEL,
 } from "../labels.ts";
-import { type HookContext, isReferredTo, namespaceOf, selectorOf, verdict } from "./context.ts";
+import { type HookContext, isReferredTo, namespaceOf, verdict } from "./context.ts";
 
 type Answer = readonly [] | Refusal;
 
@@ -64,7 +71,7 @@ async function liveFamily(
     [POD_SEQ_LABEL]: MASTER,
     [ACTIVATED_LABEL]: "true",
   };
-  const labelSelector = selectorOf(labels);
+  const labelSelector = selectorText({ matchLabels: labels });
   const { items } = await client.list(T_CONFIG, { namespace: namespaceOf(request), labelSelector, signal });
   return items;
 }
@@ -105,7 +112,7 @@ export async function deleteConfig(
 /** Selector of the slaves of a master. */
 function slaves({ app, server = "", configName }: DeepReadonly<TConfig>): string {
   const family = { [APP_LABEL]: app, [SERVER_LABEL]: server, [CONFIG_NAME_LABEL]: configName };
-  return `${selectorOf(family)},${POD_SEQ_LABEL}!=${MASTER}`;
+  return `${selectorText({ matchLabels: family })},${POD_SEQ_LABEL}!=${MASTER}`;
 }
 
 /** Marks the versions in force, so that no reader sees two of them (V-046). */

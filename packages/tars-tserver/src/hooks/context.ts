@@ -84,13 +84,6 @@ export async function isLive(
   }
 }
 
-/** Selector of the objects with all of these labels. */
-export function selectorOf(labels: Readonly<Record<string, string>>): string {
-  return Object.entries(labels)
-    .map(([label, value]) => `${label}=${value}`)
-    .join(",");
-}
-
 /**
  * Whether the server has an object that a selector finds. Asked before a deletion is allowed because the cache knows of
  * nothing that refers to the object: what was written a moment ago is not there yet (API-005).

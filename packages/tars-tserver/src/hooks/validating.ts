@@ -1,5 +1,5 @@
 /** Validation of requests, by kind and operation. */
-import { type DeepReadonly, type KubeObject, keyOf } from "@quartet/core";
+import { type DeepReadonly, type KubeObject, keyOf, selectorText } from "@quartet/core";
 import type { AdmissionContext, Refusal, Validate } from "@quartet/core/webhook";
 import { validateAccount } from "../admission/account.ts";
 import type { Denial } from "../admission/denial.ts";
@@ -23,7 +23,6 @@ import {
   isLive,
   isReferredTo,
   namespaceOf,
-  selectorOf,
   serverExists,
   storedServer,
   templateExists,
@@ -137,8 +136,18 @@ async function deleteTemplate(object: DeepReadonly<KubeObject>, ctx: AdmissionCo
   return verdict(
     templateDeletionDenial(name, {
       namespace,
-      children: await isReferredTo(context, T_TEMPLATE, selectorOf({ [PARENT_LABEL]: name }), ctx),
-      servers: await isReferredTo(context, T_SERVER, selectorOf({ [TEMPLATE_LABEL]: name }), ctx),
+      children: await isReferredTo(
+        context,
+        T_TEMPLATE,
+        selectorText({ matchLabels: { [PARENT_LABEL]: name } }),
+        ctx,
+      ),
+      servers: await isReferredTo(
+        context,
+        T_SERVER,
+        selectorText({ matchLabels: { [TEMPLATE_LABEL]: name } }),
+        ctx,
+      ),
     }),
   );
 }

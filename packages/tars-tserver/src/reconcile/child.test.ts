@@ -1,7 +1,7 @@
 import type { Client, KubeObject } from "@quartet/core";
+import { SERVICE } from "@quartet/core/kinds";
 import { describe, expect, it } from "vitest";
 import { apiRefusal, echoServer } from "../fixtures.testkit.ts";
-import { SERVICE } from "../kinds.ts";
 import { ensureChild, removeChild } from "./child.ts";
 
 const owner = echoServer();

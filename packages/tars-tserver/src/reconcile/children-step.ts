@@ -1,4 +1,5 @@
 /** Service, workload, TEndpoint and TExitedRecord of a server. */
+
 import {
   type DeepReadonly,
   isNamespaceTerminating,
@@ -10,8 +11,16 @@ import {
   messageOf,
   type Source,
 } from "@quartet/core";
+import {
+  type ClaimTemplate,
+  type ContainerPort,
+  DAEMON_SET,
+  PERSISTENT_VOLUME_CLAIM,
+  SERVICE,
+  STATEFUL_SET,
+  type StatefulSet,
+} from "@quartet/core/kinds";
 import { desiredEndpoint, desiredExitedRecord, syncEndpoint } from "../desired/endpoint.ts";
-import type { ClaimTemplate, ContainerPort, StatefulSet } from "../desired/k8s.ts";
 import { containerPorts } from "../desired/ports.ts";
 import {
   compareClaims,
@@ -24,7 +33,7 @@ import {
 import type { TemplateInput } from "../desired/template.ts";
 import { localLabels } from "../desired/volumes.ts";
 import { desiredDaemonSet, desiredService, desiredStatefulSet } from "../desired/workloads.ts";
-import { CLAIM, DAEMON_SET, SERVICE, STATEFUL_SET, T_ENDPOINT, T_EXITED_RECORD } from "../kinds.ts";
+import { T_ENDPOINT, T_EXITED_RECORD } from "../kinds.ts";
 import { LOCAL_VOLUME_LABEL } from "../labels.ts";
 import { type ChildOptions, type ChildOutcome, ensureChild, relationOf, removeChild } from "./child.ts";
 import type { Pass } from "./pass.ts";
@@ -187,7 +196,7 @@ async function removeClaims({ ctx, model, informers, memory: _memory }: Pass, mo
   const labels = localLabels(model, mount);
   for (const claim of informers.claims.list({ namespace: model.namespace, labels })) {
     const { uid } = claim.metadata;
-    await ctx.client.deleteIfExists(CLAIM, keyOf(claim), {
+    await ctx.client.deleteIfExists(PERSISTENT_VOLUME_CLAIM, keyOf(claim), {
       signal: ctx.signal,
       ...(uid !== undefined && { preconditions: { uid } }),
     });

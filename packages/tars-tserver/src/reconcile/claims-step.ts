@@ -1,8 +1,9 @@
 /** Owner and mode of local volumes, as annotations on their claims. */
+
 import { keyOf } from "@quartet/core";
+import { PERSISTENT_VOLUME_CLAIM } from "@quartet/core/kinds";
 import { localLabels } from "../desired/volumes.ts";
 import { FIELD_MANAGER } from "../identity.ts";
-import { CLAIM } from "../kinds.ts";
 import {
   LOCAL_VOLUME_GID_ANNOTATION,
   LOCAL_VOLUME_MODE_ANNOTATION,
@@ -29,7 +30,7 @@ export async function annotateClaims({ ctx, model, informers }: Pass): Promise<v
       const same = Object.entries(wanted).every(([key, value]) => annotations[key] === value);
       if (same || deletionTimestamp !== undefined) continue;
       await ctx.client.patch(
-        CLAIM,
+        PERSISTENT_VOLUME_CLAIM,
         keyOf(claim),
         { type: "merge", body: { metadata: { annotations: wanted } } },
         { signal: ctx.signal, fieldManager: FIELD_MANAGER },

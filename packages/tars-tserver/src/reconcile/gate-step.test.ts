@@ -1,6 +1,6 @@
+import type { Pod } from "@quartet/core/kinds";
 import { fakeClock } from "@quartet/core/testkit";
 import { describe, expect, it } from "vitest";
-import type { Pod } from "../desired/k8s.ts";
 import { modelOf } from "../desired/model.ts";
 import { echoServer, webServer } from "../fixtures.testkit.ts";
 import { tendGates } from "./gate-step.ts";

@@ -1,8 +1,8 @@
 /** The readiness gate that the registry sets on pods of TARS servers (RG-005, RG-006). */
+
 import { type DeepReadonly, isNotFound, keyOf, seconds } from "@quartet/core";
-import type { Pod } from "../desired/k8s.ts";
+import { POD, type Pod } from "@quartet/core/kinds";
 import { FIELD_MANAGER } from "../identity.ts";
-import { POD } from "../kinds.ts";
 import { ACTIVE_GATE, REGISTRY_NAME } from "../labels.ts";
 import type { Pass } from "./pass.ts";
 

@@ -1,7 +1,8 @@
 /** Marks nodes that some framework may use. */
+
 import { keyOf, type Reconcile } from "@quartet/core";
+import { NODE } from "@quartet/core/kinds";
 import { FIELD_MANAGER } from "../identity.ts";
-import { NODE } from "../kinds.ts";
 import { NODE_LABEL, NODE_LABEL_PREFIX } from "../labels.ts";
 
 /** The reconcile of nodes. */

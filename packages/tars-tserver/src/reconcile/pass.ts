@@ -1,20 +1,23 @@
 /** What the steps of one pass over a server share. */
+
 import type { Clock, DeepReadonly, ReconcileContext, Source, SourceReader } from "@quartet/core";
+import {
+  type Claim,
+  DAEMON_SET,
+  type DaemonSet,
+  PERSISTENT_VOLUME_CLAIM,
+  POD,
+  type Pod,
+  SERVICE,
+  type Service,
+  STATEFUL_SET,
+  type StatefulSet,
+} from "@quartet/core/kinds";
 import type { TEndpoint, TExitedRecord, TServer } from "../api.gen.ts";
 import type { FrameworkSettings } from "../desired/framework.ts";
-import type { Claim, DaemonSet, Pod, Service, StatefulSet } from "../desired/k8s.ts";
 import { modelOf, type ServerModel } from "../desired/model.ts";
 import type { PortStyle } from "../desired/ports.ts";
-import {
-  CLAIM,
-  DAEMON_SET,
-  POD,
-  SERVICE,
-  STATEFUL_SET,
-  T_ENDPOINT,
-  T_EXITED_RECORD,
-  T_SERVER,
-} from "../kinds.ts";
+import { T_ENDPOINT, T_EXITED_RECORD, T_SERVER } from "../kinds.ts";
 import type { ServerMetrics } from "../metrics.ts";
 import type { Lookups } from "../sources.ts";
 import type { Memory } from "./memory.ts";
@@ -59,7 +62,7 @@ export function sourcesOf(cache: SourceReader): Sources {
     endpoints: cache.source(T_ENDPOINT),
     records: cache.source(T_EXITED_RECORD),
     pods: cache.source(POD),
-    claims: cache.source(CLAIM),
+    claims: cache.source(PERSISTENT_VOLUME_CLAIM),
   };
 }
 

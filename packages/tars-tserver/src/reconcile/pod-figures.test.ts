@@ -1,5 +1,5 @@
+import type { Pod } from "@quartet/core/kinds";
 import { describe, expect, it } from "vitest";
-import type { Pod } from "../desired/k8s.ts";
 import { echoServer } from "../fixtures.testkit.ts";
 import { createMemories } from "./memory.ts";
 import { measurePods } from "./pod-figures.ts";

@@ -1,7 +1,8 @@
 /** Figures of a server's pods. */
+
 import { type DeepReadonly, keyOf } from "@quartet/core";
+import type { Pod } from "@quartet/core/kinds";
 import { isRouted, podStates } from "../desired/endpoint-status.ts";
-import type { Pod } from "../desired/k8s.ts";
 import { ACTIVE_GATE } from "../labels.ts";
 import type { Pass } from "./pass.ts";
 

@@ -1,7 +1,7 @@
 /** Pods by the server that their labels name. */
+
 import type { DeepReadonly, SourceReader } from "@quartet/core";
-import type { Pod } from "../desired/k8s.ts";
-import { POD } from "../kinds.ts";
+import { POD, type Pod } from "@quartet/core/kinds";
 import { APP_LABEL, SERVER_LABEL } from "../labels.ts";
 
 /** Index that {@link podsOf} needs. */

@@ -1,4 +1,5 @@
 /** Reconciles a TServer (tars.md 7.1 to 7.3, 7.6). */
+
 import {
   controllerOf,
   type DeepReadonly,
@@ -12,11 +13,12 @@ import {
   type Reconcile,
   type ReconcileContext,
 } from "@quartet/core";
+import { DAEMON_SET, SERVICE, STATEFUL_SET } from "@quartet/core/kinds";
 import type { TServer } from "../api.gen.ts";
 import { frameworkSettings } from "../desired/framework.ts";
 import { effectiveReplicas } from "../desired/replicas.ts";
 import { FIELD_MANAGER } from "../identity.ts";
-import { DAEMON_SET, SERVICE, STATEFUL_SET, T_ENDPOINT, T_EXITED_RECORD, T_SERVER } from "../kinds.ts";
+import { T_ENDPOINT, T_EXITED_RECORD, T_SERVER } from "../kinds.ts";
 import { APP_LABEL, SERVER_LABEL } from "../labels.ts";
 import { removeChild } from "./child.ts";
 import { describeProblems, GOING_MS, syncChildren } from "./children-step.ts";

@@ -1,8 +1,9 @@
 /** State of the pods in the TEndpoint, and the status of the TServer (R-040 to 043, R-070 to 076). */
+
 import { type Condition, type DeepReadonly, isNotFound, keyOf, sameJson, setCondition } from "@quartet/core";
+import type { Pod } from "@quartet/core/kinds";
 import type { TServer } from "../api.gen.ts";
 import { podStates } from "../desired/endpoint-status.ts";
-import type { Pod } from "../desired/k8s.ts";
 import { effectiveReplicas } from "../desired/replicas.ts";
 import { FIELD_MANAGER } from "../identity.ts";
 import { T_ENDPOINT, T_SERVER } from "../kinds.ts";

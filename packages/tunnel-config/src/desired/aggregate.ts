@@ -1,5 +1,7 @@
 /** From the sources of a tunnel to the configuration that is sent (section 8). */
+
 import { createHash } from "node:crypto";
+import { compareBytes } from "@quartet/core";
 import { checkRule, originProblem, serviceProblem } from "./check-rule.ts";
 import {
   type Conflict,
@@ -10,7 +12,7 @@ import {
   sorted,
   type Unknown,
 } from "./document.ts";
-import { compareBytes, orderRules, type PlacedRule } from "./order.ts";
+import { orderRules, type PlacedRule } from "./order.ts";
 import { cleanOriginRequest, type OptionNotice } from "./origin-request.ts";
 
 /** Served where no rule fits and nobody asks for something else. */

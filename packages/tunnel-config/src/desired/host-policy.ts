@@ -1,8 +1,7 @@
 /** Which hosts a namespace may claim on a tunnel, by the word of whoever owns the tunnel (TUN-650 to TUN-654). */
-import type { DeepReadonly } from "@quartet/core";
+import { type DeepReadonly, labelMatcher } from "@quartet/core";
 import type { LabelSelector } from "../gateway-kinds.ts";
 import type { Source, SourceRule } from "./document.ts";
-import { fits } from "./gateway/selector.ts";
 import { normaliseHostname } from "./hostname.ts";
 
 /** An entry of `spec.hostPolicy`: the namespaces that it means, by name or by their labels, may claim the hosts. */
@@ -117,7 +116,7 @@ function means(
   labelsOf: (namespace: string) => Readonly<Record<string, string>>,
 ): boolean {
   if (namespaces.includes(namespace)) return true;
-  return namespaceSelector !== undefined && fits(namespaceSelector, labelsOf(namespace));
+  return namespaceSelector !== undefined && labelMatcher(namespaceSelector)(labelsOf(namespace));
 }
 
 /** The name itself, else the wildcard with the longest suffix, else the pattern for all. */

@@ -1,8 +1,9 @@
+import { compareBytes } from "@quartet/core";
 import { routesOf } from "@quartet/tunnel-ingress";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { PathKind, SourceRule } from "./document.ts";
-import { compareBytes, orderRules, type PlacedRule } from "./order.ts";
+import { orderRules, type PlacedRule } from "./order.ts";
 import { escapePath, pathRank } from "./path-kind.ts";
 
 let counter = 0;

@@ -3,6 +3,7 @@
  * that would take its requests. Among those that may come next the smallest by priority and hostname does.
  */
 
+import { compareBytes } from "@quartet/core";
 import type { SourceRule } from "./document.ts";
 import { type PathRank, pathRank } from "./path-kind.ts";
 
@@ -95,11 +96,6 @@ function compareSeed(a: Node, b: Node): number {
     compareBytes(a.source, b.source) ||
     a.index - b.index
   );
-}
-
-/** Order of two texts by their bytes. */
-export function compareBytes(a: string, b: string): number {
-  return a === b ? 0 : Buffer.compare(Buffer.from(a), Buffer.from(b));
 }
 
 /** A heap: the smallest goes first. */

@@ -2,6 +2,7 @@
  * Shares the room of a ConfigMap among the namespaces whose sources it holds (TUN-319): one of them that fills it is held
  * back itself, and nobody else.
  */
+import { compareBytes } from "@quartet/core";
 import { type Aggregate, aggregate } from "./aggregate.ts";
 import {
   type ConfigDocument,
@@ -11,7 +12,6 @@ import {
   serialiseDocument,
   sorted,
 } from "./document.ts";
-import { compareBytes } from "./order.ts";
 
 /** Largest document that is stored, in bytes: the API server takes 1 MiB of a whole object, keys and marks included. */
 export const MAX_DOCUMENT: number = 1000 * 1024;

@@ -1,4 +1,5 @@
 /** Growing pauses for what fails outside the cluster (section 10). */
+import { exponentialBackoff } from "@quartet/core";
 
 const FIRST_MS = 1_000;
 const MOST_MS = 300_000;
@@ -13,14 +14,6 @@ export interface Backoff {
 }
 
 export function createBackoff(random: () => number = Math.random): Backoff {
-  const failures = new Map<string, number>();
-  return {
-    next(key) {
-      const count = failures.get(key) ?? 0;
-      failures.set(key, count + 1);
-      const pause = Math.min(FIRST_MS * 2 ** count, MOST_MS);
-      return Math.round(pause * (1 - JITTER + 2 * JITTER * random()));
-    },
-    reset: (key) => void failures.delete(key),
-  };
+  const { delayFor, forget } = exponentialBackoff(FIRST_MS, MOST_MS);
+  return { next: (key) => Math.round(delayFor(key) * (1 - JITTER + 2 * JITTER * random())), reset: forget };
 }

@@ -1,34 +1,41 @@
 /** Keeps out of the way of the peer operator while that is still at work. */
-import type { InformerOptions, Manager, Reconcile, SourceReader } from "@quartet/core";
-import { LEASE, type Lease } from "@quartet/core/kinds";
+import {
+  isPeerActive,
+  type Manager,
+  PEER_RETRY_MS,
+  type PeerLease,
+  problemOf,
+  type Reconcile,
+  type SourceReader,
+} from "@quartet/core";
 import { Problem } from "./problem.ts";
 
 /** Lease of the peer's leader election, in its own namespace. */
 export const PEER_LEASE = "9f193cf8.cloudflare-operator.io";
-/** How long to wait before looking again, in milliseconds: the peer's lease duration. */
-const LOOK_AGAIN_MS = 15_000;
 
-/** Throws {@link Problem} as long as somebody else renews the Lease of the peer. */
+/** Throws {@link Problem} as long as somebody else renews the Lease of the peer, or that cannot be found out. */
 export type PeerCheck = (cache: SourceReader) => Promise<void>;
 
 /** The Lease that is watched. */
-export function peerLease(operatorNamespace: string): InformerOptions<Lease> {
-  const namespaces = [operatorNamespace];
-  return { namespaces, fieldSelector: `metadata.name=${PEER_LEASE}`, optional: true };
+export function peerLease(operatorNamespace: string): PeerLease {
+  return { name: PEER_LEASE, namespaces: [operatorNamespace] };
 }
 
-/** No request is made without a Lease of the peer's name. */
+/** No request is made while the watch shows that nobody holds the Lease. */
 export function createPeerCheck(
-  { foreignLease }: Pick<Manager, "foreignLease">,
+  manager: Pick<Manager, "foreignLease">,
   operatorNamespace: string,
 ): PeerCheck {
+  const lease = peerLease(operatorNamespace);
+  const subject = `Lease ${operatorNamespace}/${PEER_LEASE}`;
+  const unreadable = (error: unknown): never => {
+    const message = `another operator may be at work: ${problemOf(subject, error).message}`;
+    throw new Problem("PeerLeaseUnreadable", message, { transient: true });
+  };
   return async (cache) => {
-    const source = cache.source(LEASE);
-    const key = { namespace: operatorNamespace, name: PEER_LEASE };
-    if (!source.everSynced || !source.get(key)?.spec?.holderIdentity) return;
-    if (!(await foreignLease(operatorNamespace, PEER_LEASE))) return;
-    const message = `another operator holds the Lease ${operatorNamespace}/${PEER_LEASE} and is at work; stop it`;
-    throw new Problem("PeerOperatorActive", message, { retryAfterMs: LOOK_AGAIN_MS });
+    if (!(await isPeerActive(manager, cache, lease, operatorNamespace).catch(unreadable))) return;
+    const message = `another operator holds the ${subject} and is at work; stop it`;
+    throw new Problem("PeerOperatorActive", message, { retryAfterMs: PEER_RETRY_MS });
   };
 }
 
@@ -38,8 +45,8 @@ export function whenAlone(check: PeerCheck, reconcile: Reconcile): Reconcile {
     try {
       await check(ctx.cache);
     } catch (error) {
-      if (!(error instanceof Problem)) throw error;
-      return { requeueAfter: error.retryAfterMs ?? LOOK_AGAIN_MS };
+      if (!(error instanceof Problem) || error.transient) throw error;
+      return { requeueAfter: PEER_RETRY_MS };
     }
     return reconcile(key, ctx);
   };

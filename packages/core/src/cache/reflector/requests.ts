@@ -121,7 +121,7 @@ function openPages<T extends KubeObject>(
     options.resourceVersion = phase.atLeast;
     options.resourceVersionMatch = "NotOlderThan";
   } else if (phase.anyVersion) options.resourceVersion = "0";
-  const connection = connect<KubeList<T>>((signal) => client.pages(collection.kind, { ...options, signal }));
+  const cursor = openCursor<KubeList<T>>((signal) => client.pages(collection.kind, { ...options, signal }));
   const closing = new AbortController();
   let release = (): void => {};
   return {
@@ -131,13 +131,13 @@ function openPages<T extends KubeObject>(
       release();
       release = await pages.take(closing.signal);
       if (closing.signal.aborted) release();
-      const page = await connection.next();
+      const page = await cursor.next();
       contact();
       return page === undefined ? { type: "ended" } : { type: "page", page };
     },
     close() {
       closing.abort(new Error("the reflector closed the list"));
-      connection.close();
+      cursor.close();
       release();
     },
   };
@@ -156,7 +156,7 @@ function openStream<T extends KubeObject>(
     contact();
     watchdog.touch();
   };
-  const connection = connect<WatchEvent<T>>((signal) =>
+  const cursor = openCursor<WatchEvent<T>>((signal) =>
     client.watch(collection.kind, { ...options, signal, onBytes }),
   );
   let silent = false;
@@ -167,14 +167,14 @@ function openStream<T extends KubeObject>(
       log.warn("streaming list is silent", { silentSeconds: Math.round(silentMs / 1000) }),
     onAbort() {
       silent = true;
-      connection.close();
+      cursor.close();
     },
   });
   return {
     of: "stream",
     async next() {
       try {
-        const event = await connection.next();
+        const event = await cursor.next();
         if (event !== undefined) return eventInput(event, collection);
         return { type: silent ? "silent" : "ended" };
       } catch (error) {
@@ -183,7 +183,7 @@ function openStream<T extends KubeObject>(
     },
     close() {
       watchdog.stop();
-      connection.close();
+      cursor.close();
     },
   };
 }
@@ -222,15 +222,15 @@ function scopeOf<T extends KubeObject>(
 }
 
 /** One open list or watch: an iterator that can be ended from outside. */
-interface Connection<V> {
-  /** Next value; `undefined` at the regular end. Rejects when the request failed or {@link Connection.close} ended it. */
+interface Cursor<V> {
+  /** Next value; `undefined` at the regular end. Rejects when the request failed or {@link Cursor.close} ended it. */
   next(): Promise<V | undefined>;
   /** Ends the request and frees its socket. */
   close(): void;
 }
 
 /** Opens a request. `open` gets the signal that ends it. */
-function connect<V>(open: (signal: AbortSignal) => AsyncIterable<V>): Connection<V> {
+function openCursor<V>(open: (signal: AbortSignal) => AsyncIterable<V>): Cursor<V> {
   const controller = new AbortController();
   const iterator = open(controller.signal)[Symbol.asyncIterator]();
   return {

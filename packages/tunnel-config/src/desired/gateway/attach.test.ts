@@ -68,6 +68,8 @@ describe("attachment of a route", () => {
       "b",
       false,
     ],
+    ["Selector without a selector", { namespaces: { from: "Selector" } }, "b", false],
+    ["an empty selector", { namespaces: { from: "Selector", selector: {} } }, "b", true],
     ["kinds without HTTPRoute", { kinds: [{ kind: "TCPRoute" }] }, "a", false],
   ])(
     "TUN-522 goes by the namespaces and kinds that a listener takes: %s",

@@ -1,6 +1,6 @@
 /** Which Gateways a route is attached to, and with which hosts (TUN-521 to TUN-523). */
 
-import type { DeepReadonly } from "@quartet/core";
+import { type DeepReadonly, labelMatcher } from "@quartet/core";
 import {
   GATEWAY_GROUP,
   type Gateway,
@@ -10,7 +10,6 @@ import {
 } from "../../gateway-kinds.ts";
 import type { Cached } from "../../kinds.ts";
 import { commonHosts } from "./hostnames.ts";
-import { fits } from "./selector.ts";
 
 const PROTOCOLS = new Set(["HTTP", "HTTPS", "TLS"]);
 
@@ -95,6 +94,8 @@ function allows(
   const { from = "Same", selector } = allowedRoutes?.namespaces ?? {};
   const namespace = route.metadata.namespace ?? "";
   if (from === "All") return true;
-  if (from === "Selector") return fits(selector, world.namespaceLabels(namespace));
+  if (from === "Selector") {
+    return selector !== undefined && labelMatcher(selector)(world.namespaceLabels(namespace));
+  }
   return from === "Same" && namespace === gateway.metadata.namespace;
 }
