@@ -21,12 +21,15 @@ export function createNamespaceUsage(limit: number): NamespaceUsage {
   return {
     limit,
     of: (namespace) => used.get(namespace) ?? 0,
-    add(namespace, bytes) {
-      const next = (used.get(namespace) ?? 0) + bytes;
-      if (next > 0) used.set(namespace, next);
-      else used.delete(namespace);
-    },
+    add: (namespace, bytes) => addBytes(used, namespace, bytes),
   };
+}
+
+/** A namespace without objects has no entry: namespaces come and go. */
+function addBytes(used: Map<string, number>, namespace: string, bytes: number): void {
+  const next = (used.get(namespace) ?? 0) + bytes;
+  if (next > 0) used.set(namespace, next);
+  else used.delete(namespace);
 }
 
 export interface SourceBudget<T extends KubeObject> extends Budget<T> {
@@ -52,7 +55,7 @@ export function createBudget<T extends KubeObject>(
   let total = 0;
   const count = (namespace: string, bytes: number): void => {
     total += bytes;
-    byNamespace.set(namespace, (byNamespace.get(namespace) ?? 0) + bytes);
+    addBytes(byNamespace, namespace, bytes);
     if (counts) usage.add(namespace, bytes);
   };
   /** Bytes of a namespace in all sources, as if this budget counted already. */
@@ -112,9 +115,9 @@ function jsonSize(value: unknown): number {
     else if (typeof next !== "object" || next === null) size += SCALAR;
     else if (Array.isArray(next)) for (const item of next) pending.push(item);
     else {
-      for (const [key, child] of Object.entries(next)) {
+      for (const key in next) {
         size += key.length + AROUND;
-        pending.push(child);
+        pending.push((next as Record<string, unknown>)[key]);
       }
     }
   }
