@@ -41,6 +41,19 @@ describe("bundle", () => {
     expect(modules).not.toMatch(/undici|http2/);
   });
 
+  it("CORE-515 CORE-531 starts again in a container before it loads anything, and leaves what makes certificates for later", async () => {
+    const outfile = join(folder, "limited.mjs");
+    await bundle({ outfile });
+    const probe = `
+      process.constrainedMemory = () => 512 * 2 ** 20;
+      process.execve = (_, [, flag]) => console.log(flag, "https:", process.moduleLoadList.includes("NativeModule https"));
+      process.on("exit", () => console.log("polyfill of x509:", "getMetadata" in Reflect));`;
+    const flags = ["--import", `data:text/javascript,${encodeURIComponent(probe)}`];
+    const told = execFileSync(process.execPath, [...flags, outfile, "--version"], { encoding: "utf8" });
+    expect(told).toContain("--max-old-space-size=384 https: false");
+    expect(told).toContain("polyfill of x509: false");
+  });
+
   it("CORE-515 holds no character that would make V8 keep the whole text with two bytes for each", async () => {
     const entry = join(folder, "wide.js");
     writeFileSync(entry, "console.log(/\u03bc/.exec(process.argv[2]));");

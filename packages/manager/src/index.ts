@@ -5,6 +5,7 @@ export { loadSettings } from "./config/load.ts";
 export { applyCrds, crdsOf } from "./crds.ts";
 export { MODULES } from "./modules.ts";
 export type { Program } from "./program.ts";
+export { releaseMemoryAtRest } from "./release-memory.ts";
 export { type RunningManager, type StartOptions, startManager } from "./run.ts";
 export { EXPLAIN_PATH } from "./servers/debug-server.ts";
 export type { CertificateLives } from "./webhooks.ts";

@@ -1,17 +1,10 @@
 /** Entry of the program `quartet`. */
-import { totalmem } from "node:os";
+import "./limit-heap.ts";
 import { runCli } from "./cli.ts";
-import { heapLimit, restartWithLimit } from "./heap.ts";
 import { MODULES } from "./modules.ts";
+import { releaseMemoryAtRest } from "./release-memory.ts";
 
-const limit = heapLimit({
-  constrainedMemory: process.constrainedMemory(),
-  totalMemory: totalmem(),
-  execArgv: process.execArgv,
-  nodeOptions: process.env.NODE_OPTIONS,
-});
-if (limit !== undefined) restartWithLimit(limit);
-
+releaseMemoryAtRest();
 const code = await runCli({
   args: process.argv.slice(2),
   env: process.env,

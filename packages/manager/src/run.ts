@@ -36,6 +36,8 @@ export interface StartOptions {
   args?: readonly string[];
   /** Default: none but what the connection needs is read from `process.env` by the program itself. */
   env?: Environment;
+  /** Folder of the service-account files. Default: where the kubelet mounts them. */
+  serviceAccountMount?: string;
   /** Defaults that differ from the manager's, by flag name. */
   defaults?: Readonly<Record<string, string>>;
   /** Where log lines go. Default: stderr. */
@@ -82,7 +84,13 @@ export async function startLoaded(
   const clock = options.clock ?? systemClock;
   const logging = openLogging(loaded, options, clock);
   const { log } = logging;
-  const connection = await connect(settings.kube, options.env ?? {}, logging, clock);
+  const connection = await connect(
+    settings.kube,
+    options.env ?? {},
+    logging,
+    clock,
+    options.serviceAccountMount,
+  );
   const parts = openParts(loaded, connection, options, logging, clock);
   const enabled = enabledModules(options.modules, settings);
   const { manager, urls } = assemble(settings, connection, parts, enabled);
@@ -157,10 +165,12 @@ export function connect(
   env: Environment,
   { log }: Pick<Logging, "log">,
   clock: Clock,
+  serviceAccountMount?: string,
 ): Promise<Connection> {
   return loadConnection({
     ...(kubeconfig !== undefined && { kubeconfig }),
     ...(context !== undefined && { context }),
+    ...(serviceAccountMount !== undefined && { serviceAccountMount }),
     env,
     log: log.named("client"),
     clock,

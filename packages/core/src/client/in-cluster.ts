@@ -1,6 +1,5 @@
 /** The connection of a pod to its own cluster. */
 import { readFileSync } from "node:fs";
-import { isIPv6 } from "node:net";
 import { join } from "node:path";
 import type { Clock } from "../clock.ts";
 import type { Logger } from "../observe/types.ts";
@@ -29,7 +28,7 @@ export function inClusterConnection(options: InClusterOptions): Connection {
   if (host === "" || port === "") {
     throw new Error("KUBERNETES_SERVICE_HOST and KUBERNETES_SERVICE_PORT are not both set");
   }
-  const server = new URL(`https://${isIPv6(host) ? `[${host}]` : host}:${port}`);
+  const server = new URL(`https://${host.includes(":") ? `[${host}]` : host}:${port}`);
   const verify = { servername: undefined, rejectUnauthorized: true };
   const token = fileValue([join(mount, "token")], ([content]) => bearer(content), clock, log);
   const tls = fileValue([join(mount, "ca.crt")], ([ca]) => tlsInputs(ca ? { ca } : {}, verify), clock, log);

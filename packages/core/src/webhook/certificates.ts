@@ -1,7 +1,8 @@
 /** Certificates of the webhook server: a CA of our own and the serving certificates that it signs. */
-import { createPrivateKey, webcrypto, X509Certificate } from "node:crypto";
+
+import { createPrivateKey, KeyObject, webcrypto, X509Certificate } from "node:crypto";
+import { SocketAddress } from "node:net";
 import type { ServingPair } from "./server.ts";
-import { x509 } from "./x509.ts";
 
 /** ECDSA on P-256 (CORE-346): small, fast to make, accepted by every API server. */
 const KEY_ALGORITHM = { name: "ECDSA", namedCurve: "P-256", hash: "SHA-256" } as const;
@@ -25,6 +26,7 @@ export interface CertificateInfo {
 
 /** Makes a self-signed CA that is valid from an hour before `now` for `lifeMs`. */
 export async function createCa(now: number, lifeMs: number = CA_LIFE_MS): Promise<ServingPair> {
+  const { x509 } = await import("./x509.ts");
   const keys = await generateKeys();
   const certificate = await x509.X509CertificateGenerator.createSelfSigned({
     ...validity(now, lifeMs),
@@ -48,6 +50,7 @@ export async function issueServing(
   now: number,
   lifeMs: number = LEAF_LIFE_MS,
 ): Promise<ServingPair> {
+  const { x509 } = await import("./x509.ts");
   const issuer = new x509.X509Certificate(ca.cert);
   const keys = await generateKeys();
   const certificate = await x509.X509CertificateGenerator.create({
@@ -74,14 +77,21 @@ export async function issueServing(
 
 /** Reads the first certificate of a PEM text; throws when there is none. */
 export function inspectCertificate(pem: string): CertificateInfo {
-  const certificate = new x509.X509Certificate(pem);
-  const names = certificate.getExtension(x509.SubjectAlternativeNameExtension)?.names.toJSON() ?? [];
+  const { validFromDate, validToDate, subjectAltName, ca } = new X509Certificate(pem);
   return {
-    notBefore: certificate.notBefore.getTime(),
-    notAfter: certificate.notAfter.getTime(),
-    dnsNames: names.map((name) => String(name.value)),
-    isCa: certificate.getExtension(x509.BasicConstraintsExtension)?.ca === true,
+    notBefore: validFromDate.getTime(),
+    notAfter: validToDate.getTime(),
+    // Node escapes the commas within a name.
+    dnsNames: subjectAltName?.split(", ").map(alternativeName) ?? [],
+    isCa: ca,
   };
+}
+
+/** The value of `DNS:a.example` or `IP Address:0:0:0:0:0:0:0:1`, an IPv6 address in its short form. */
+function alternativeName(entry: string): string {
+  const value = entry.slice(entry.indexOf(":") + 1);
+  const isIPv6 = entry.startsWith("IP Address:") && value.includes(":");
+  return isIPv6 ? new SocketAddress({ address: value, family: "ipv6" }).address : value;
 }
 
 /**
@@ -137,20 +147,16 @@ function generateKeys(): Promise<webcrypto.CryptoKeyPair> {
 }
 
 async function importKey(pem: string): Promise<webcrypto.CryptoKey> {
-  const [der] = x509.PemConverter.decode(pem);
-  if (der === undefined) throw new Error("no private key in PEM text");
+  const der = createPrivateKey(pem).export({ type: "pkcs8", format: "der" });
   return webcrypto.subtle.importKey("pkcs8", der, KEY_ALGORITHM, false, ["sign"]);
 }
 
-async function pairOf(
-  certificate: InstanceType<typeof x509.X509Certificate>,
+function pairOf(
+  certificate: { toString(format: "pem"): string },
   privateKey: webcrypto.CryptoKey,
-): Promise<ServingPair> {
-  const pkcs8 = await webcrypto.subtle.exportKey("pkcs8", privateKey);
-  return {
-    cert: `${certificate.toString("pem")}\n`,
-    key: `${x509.PemConverter.encode(pkcs8, "PRIVATE KEY")}\n`,
-  };
+): ServingPair {
+  const key = KeyObject.from(privateKey).export({ type: "pkcs8", format: "pem" });
+  return { cert: `${certificate.toString("pem")}\n`, key: key.toString() };
 }
 
 function validity(now: number, lifeMs: number): { notBefore: Date; notAfter: Date } {

@@ -1,4 +1,4 @@
-/** `@quartet/core/webhook`: admission and conversion webhooks. Apart, so that managers without hooks never load it. */
+/** `@quartet/core/webhook`: admission and conversion webhooks. */
 export { type BoundWebhook, bindWebhooks } from "./bind.ts";
 export { type CaInjection, createCaInjection } from "./ca-injection.ts";
 export { type CurrentCertificates, createCertificateManager } from "./certificate-manager.ts";
