@@ -1,4 +1,5 @@
 /** `npm run bench`: quartet beside controller-runtime on one real API server. */
+
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { cpus, tmpdir } from "node:os";
@@ -18,6 +19,7 @@ import { type Bench, measureMemory, measureRawWrites, measureWork, SUBJECT_CPU }
 import { BENCH_USAGE, type BenchOptions, benchOptions, orUsage } from "./options.ts";
 import { createPods } from "./pods.ts";
 import { resultText, withResults } from "./report.ts";
+import { createServiceAccount } from "./service-account.ts";
 import { rotated } from "./statistics.ts";
 import { goSubject, quartetSubject, type Subject } from "./subject.ts";
 import { coldStartMeasure, MEASURES, type Measure, memoryMeasure } from "./table.ts";
@@ -53,7 +55,8 @@ async function main({ profile, pin, runs, pods, write }: BenchOptions): Promise<
     if (pin) await pinServers(plane);
     const client = testClient(await plane.kubeconfig());
     await installCrds(client, [echoCrd()]);
-    const bench = { plane, client, folder, options };
+    const serviceAccount = await createServiceAccount(plane, client, folder);
+    const bench = { plane, client, serviceAccount, folder, options };
     const kubeconfig = join(folder, "fleet.yaml");
     writeFileSync(kubeconfig, await plane.kubeconfig(), { mode: 0o600 });
     const fleet = await measureFleet(kubeconfig, await plane.kubeconfig());
@@ -108,10 +111,11 @@ async function runMemory(bench: Bench, subjects: readonly Subject[], notes: Note
     console.error(`memory with ${count} pods`);
     await createPods(bench.client, namespace.name, created, count);
     created = count;
+    const cached = { namespace: namespace.name, count };
     for (let run = 0; run < runs; run++) {
       for (const subject of rotated(subjects, run)) {
         for (const projection of subject.projections) {
-          const { seconds, mib } = await measureMemory(bench, subject, namespace.name, projection);
+          const { seconds, mib } = await measureMemory(bench, subject, cached, projection);
           noteIn(notes, subject, memoryMeasure(count, projection).id, mib);
           if (projection === "full") noteIn(notes, subject, coldStartMeasure(count).id, seconds);
         }

@@ -1,17 +1,20 @@
 /** What is measured of one subject. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ControlPlane, type TestClient, testNamespace } from "@quartet/testing";
 import { type Echoes, forEach, watchEchoes } from "./echoes.ts";
 import { sumOf } from "./metrics.ts";
 import type { BenchOptions } from "./options.ts";
 import { cpuSeconds, residentMib } from "./process.ts";
+import type { ServiceAccount } from "./service-account.ts";
 import { percentile } from "./statistics.ts";
-import { type RunningSubject, type Subject, startSubject } from "./subject.ts";
+import { type RunningSubject, type Subject, type SubjectOptions, startSubject } from "./subject.ts";
 
 /** Where subjects run. */
 export interface Bench {
   readonly plane: ControlPlane;
   readonly client: TestClient;
+  readonly serviceAccount: ServiceAccount;
   readonly folder: string;
   readonly options: BenchOptions;
 }
@@ -22,7 +25,7 @@ export const SUBJECT_CPU = 0;
 const UPKEEP = new Set(["list", "watch"]);
 /** Memory counts as settled when it changed by less than this share within {@link SETTLE_MS}. */
 const SETTLED_SHARE = 0.01;
-const SETTLE_MS = 3_000;
+const SETTLE_MS = 5_000;
 const SETTLE_LIMIT_MS = 30_000;
 const UNTIL_LIMIT_MS = 120_000;
 const EVENTS_UNIT = 1_000;
@@ -183,14 +186,15 @@ async function measureFailOver(
 export async function measureMemory(
   bench: Bench,
   subject: Subject,
-  namespace: string,
+  { namespace, count }: { namespace: string; count: number },
   cachePods: "full" | "metadata",
 ): Promise<{ seconds: number; mib: number }> {
   const begun = performance.now();
-  const running = await start(bench, subject, namespace, { cachePods });
+  const running = await start(bench, subject, namespace, { cachePods, serviceAccount: bench.serviceAccount });
   try {
     await until("all pods are cached", READY_POLL_MS, async () => (await get(running.ready))?.ok === true);
     const seconds = secondsSince(begun);
+    if (subject.name === "quartet") await assertCached(running, count);
     const deadline = Date.now() + SETTLE_LIMIT_MS;
     let before = 0;
     let now = residentMib(running.pid);
@@ -204,11 +208,17 @@ export async function measureMemory(
   }
 }
 
+/** A subject that is ready before its cache is filled would be measured as fast. */
+async function assertCached({ metrics }: RunningSubject, count: number): Promise<void> {
+  const cached = sumOf("quartet_cache_objects", (await get(metrics))?.text ?? "");
+  if (cached < count) throw new Error(`the subject was ready with ${cached} of ${count} pods cached`);
+}
+
 function start(
   { plane, folder, options }: Bench,
   subject: Subject,
   namespace: string,
-  more: { leaderElect?: boolean; cachePods?: "full" | "metadata" } = {},
+  more: Omit<SubjectOptions, "namespace" | "cpu"> = {},
 ): Promise<RunningSubject> {
   const cpu = options.pin ? { cpu: SUBJECT_CPU } : {};
   return startSubject(subject, plane, folder, { namespace, ...more, ...cpu });

@@ -79,6 +79,7 @@ try {
   const sent = await server.requests({ since: rest, user: USER });
   const counted = sent.filter(({ verb, resource }) => verb !== "watch" && resource !== "leases");
   console.log(`rest: ${counted.length} requests in ${REST_MS / 1_000} s`);
+  tell("the same, half a minute later");
   await remove("many", resources);
   for (let round = 0; round < rounds; round++) {
     await create(`round-${round}`, churn);

@@ -18,7 +18,7 @@ export interface BenchOptions {
   readonly profile?: string;
 }
 
-/** Fits into some six minutes; the full protocol is `--objects=10000 --samples=1000 --runs=5 --pin`. */
+/** Fits into some ten minutes; the full protocol is `--objects=10000 --samples=1000 --runs=5 --pin`. */
 const DEFAULTS = { objects: "1000", runs: "3", samples: "100", pods: "1000,10000" };
 
 /** Length of a soak run. */

@@ -1,4 +1,5 @@
 /** The programs that are measured: how each is built and started. */
+
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, writeFileSync } from "node:fs";
@@ -6,6 +7,7 @@ import { join } from "node:path";
 import { type ApiServer, portAllocator } from "@quartet/testing";
 import { bundle } from "../packages/manager/bundle.ts";
 import { NODE_ENVIRONMENT, NODE_FLAGS } from "../tools/bundle.ts";
+import type { ServiceAccount } from "./service-account.ts";
 
 export interface Subject {
   readonly name: "quartet" | "controller-runtime";
@@ -31,6 +33,8 @@ export interface SubjectOptions {
   readonly namespace: string;
   readonly leaderElect?: boolean;
   readonly cachePods?: "full" | "metadata";
+  /** Login as in a pod, in place of a kubeconfig and a user of its own. */
+  readonly serviceAccount?: ServiceAccount;
   /** CPU to run on. */
   readonly cpu?: number;
 }
@@ -76,10 +80,10 @@ export async function startSubject(
   const user = `bench-${name}-${crypto.randomUUID().slice(0, 8)}`;
   const kubeconfig = join(folder, `${user}.kubeconfig`);
   writeFileSync(kubeconfig, await server.kubeconfig({ user }), { mode: 0o600 });
-  const pods = options.cachePods;
+  const { cachePods: pods, serviceAccount } = options;
   const [metrics, health] = await Promise.all([ports.allocate(), ports.allocate()]);
   const args = [
-    `--server-config=${kubeconfig}`,
+    serviceAccount ? `--service-account=${serviceAccount.mount}` : `--server-config=${kubeconfig}`,
     `--namespace=${options.namespace}`,
     `--metrics=127.0.0.1:${metrics}`,
     `--health=127.0.0.1:${health}`,
@@ -90,7 +94,7 @@ export async function startSubject(
   const [program, ...rest] = [...prefix, ...command, ...args];
   const log = openSync(join(folder, `${user}.log`), "w", 0o600);
   // The Go program has no use for it.
-  const env = { ...process.env, ...NODE_ENVIRONMENT };
+  const env = { ...process.env, ...NODE_ENVIRONMENT, ...serviceAccount?.env };
   const child = spawn(program!, rest, { stdio: ["ignore", log, log], env });
   closeSync(log);
   await once(child, "spawn");

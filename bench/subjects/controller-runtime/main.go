@@ -7,8 +7,10 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"net"
 	"net/http"
 	"os"
+	"path/filepath"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -18,6 +20,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	applycore "k8s.io/client-go/applyconfigurations/core/v1"
 	applymeta "k8s.io/client-go/applyconfigurations/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -121,6 +124,7 @@ func (r *reconciler) ensureConfigMap(ctx context.Context, echo *Echo) error {
 
 func run() error {
 	kubeconfig := flag.String("server-config", "", "kubeconfig of the API server")
+	mount := flag.String("service-account", "", "folder of the service-account files, in place of a kubeconfig")
 	namespace := flag.String("namespace", "", "namespace to work in, empty for all")
 	leaderElection := flag.Bool("leader-elect", false, "take the lease controller-runtime-bench in namespace default")
 	pods := flag.Bool("cache-pods", false, "also cache all pods, to measure memory")
@@ -129,7 +133,7 @@ func run() error {
 	flag.Parse()
 	log.SetLogger(zap.New(zap.WriteTo(os.Stderr)))
 
-	config, err := clientcmd.BuildConfigFromFlags("", *kubeconfig)
+	config, err := login(*kubeconfig, *mount)
 	if err != nil {
 		return err
 	}
@@ -189,4 +193,15 @@ func main() {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
+}
+
+// login goes by a kubeconfig, or by the files and variables of a pod, whose folder client-go does not let one choose.
+func login(kubeconfig, mount string) (*rest.Config, error) {
+	if mount == "" {
+		return clientcmd.BuildConfigFromFlags("", kubeconfig)
+	}
+	address := net.JoinHostPort(os.Getenv("KUBERNETES_SERVICE_HOST"), os.Getenv("KUBERNETES_SERVICE_PORT"))
+	config := &rest.Config{Host: "https://" + address, BearerTokenFile: filepath.Join(mount, "token")}
+	config.CAFile = filepath.Join(mount, "ca.crt")
+	return config, nil
 }

@@ -1,14 +1,15 @@
 /** The Echo controller of the scenarios on quartet, with 16 workers and no client-side limit of requests. */
-import { parseArgs } from "node:util";
-import { type ControllerModule, defineKind } from "@quartet/core";
-import { createEchoModule } from "@quartet/e2e/echo/echo.ts";
-import { startManager } from "@quartet/manager";
 
-const PODS = defineKind({ group: "", version: "v1", kind: "Pod", plural: "pods", namespaced: true });
+import { parseArgs } from "node:util";
+import type { ControllerModule } from "@quartet/core";
+import { POD } from "@quartet/core/kinds";
+import { createEchoModule } from "@quartet/e2e/echo/echo.ts";
+import { releaseMemoryAtRest, startManager } from "@quartet/manager";
 
 const { values } = parseArgs({
   options: {
     "server-config": { type: "string", default: "" },
+    "service-account": { type: "string", default: "" },
     namespace: { type: "string", default: "" },
     "leader-elect": { type: "boolean", default: false },
     "cache-pods": { type: "string", default: "" },
@@ -25,19 +26,23 @@ const podCache: ControllerModule = {
   crds: [],
   rights: [],
   flags: [],
-  build({ sources }) {
-    sources.open(PODS, {
-      projection: values["cache-pods"] === "metadata" ? "metadata" : "full",
-      namespaces: [values.namespace],
-    });
+  build(manager) {
+    const projection = values["cache-pods"] === "metadata" ? "metadata" : "full";
+    // Readiness waits for the sources of controllers alone. Nothing is queued, as in the other subject.
+    const pods = manager.controller("pods").watches(POD, () => [], { projection });
+    manager.add(pods.complete(async () => {}));
   },
 };
 
 const { webhooks: _, ...echo } = createEchoModule();
+const { KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT } = process.env;
+releaseMemoryAtRest();
 const manager = await startManager({
   modules: [echo, ...(values["cache-pods"] === "" ? [] : [podCache])],
+  env: { KUBERNETES_SERVICE_HOST, KUBERNETES_SERVICE_PORT },
+  serviceAccountMount: values["service-account"],
   args: [
-    `--kubeconfig=${values["server-config"]}`,
+    ...(values["server-config"] === "" ? [] : [`--kubeconfig=${values["server-config"]}`]),
     `--namespaces=${values.namespace}`,
     `--leader-elect=${values["leader-elect"]}`,
     "--leader-election-id=quartet-bench",
