@@ -1,3 +1,4 @@
+import { availableParallelism } from "node:os";
 import { defineConfig } from "vitest/config";
 import { rulesReporter } from "./tools/rules/reporter.ts";
 import { Sequencer } from "./tools/test/sequencer.ts";
@@ -19,8 +20,13 @@ const UNIT_LIMIT = 120_000;
 const SCENARIO_LIMIT = 300_000;
 /** Files of one package that take turns on the real control plane wait for each other, in hooks and in tests. */
 const TURN_LIMIT = 900_000;
+/**
+ * Unit tests share their processes, and so load each module once: no module holds state (law 9). Vitest's default is one
+ * worker on two cores, though half of the time is waiting.
+ */
+const UNITS = { isolate: false, maxWorkers: availableParallelism() + 1 };
 /** Apart from the unit tests, on both API servers side by side. */
-const SCENARIOS = { maxWorkers: SCENARIOS_AT_ONCE, sequence: { groupOrder: 1 } };
+const SCENARIOS = { maxWorkers: SCENARIOS_AT_ONCE[size], sequence: { groupOrder: 1 } };
 
 export default defineConfig({
   resolve: { conditions },
@@ -45,6 +51,7 @@ export default defineConfig({
           env,
           testTimeout: UNIT_LIMIT,
           hookTimeout: UNIT_LIMIT,
+          ...UNITS,
         },
       },
       {

@@ -14,7 +14,7 @@ import { ensureAssets, findPostgres } from "@quartet/testing";
 import { ensureHelm } from "./helm/helm.ts";
 import { REPORT_FILE, repository } from "./paths.ts";
 import type { Report } from "./rules/reporter.ts";
-import { readArguments } from "./test/sizes.ts";
+import { readArguments, SCENARIOS_AT_ONCE } from "./test/sizes.ts";
 import { summary } from "./test/summary.ts";
 
 const { size, full, rest } = readArguments(process.argv.slice(2));
@@ -126,5 +126,5 @@ function output(file: string, ...flags: string[]): string {
 function summarize(): void {
   if (!existsSync(REPORT_FILE)) return;
   const { tests, files } = JSON.parse(readFileSync(REPORT_FILE, "utf8")) as Report;
-  console.log(`\n${summary(tests, files)}`);
+  console.log(`\n${summary(tests, files, SCENARIOS_AT_ONCE[size])}`);
 }

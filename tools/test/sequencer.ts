@@ -24,7 +24,9 @@ export function apart<T extends TestFile>(files: readonly T[]): T[] {
   const inTheWay = ({ project, moduleId }: T): boolean =>
     LONG.test(moduleId) || (project.name === "real" && IN_TURN.test(moduleId));
   const scenarios = files.filter((file) => !isUnit(file));
-  return [...files.filter(isUnit), ...spread(scenarios, inTheWay)];
+  // Vitest sorts by project: the cores would idle while the double waits, and be short for the real control plane.
+  const mixed = spread(scenarios, ({ project }) => project.name === "real");
+  return [...files.filter(isUnit), ...spread(mixed, inTheWay)];
 }
 
 /** The items in their order, with those that are picked out evenly among the others. */

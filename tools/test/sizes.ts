@@ -2,8 +2,11 @@
 
 export type Size = "first" | "all" | "long";
 
-/** Scenario files that run side by side, on both API servers together: they wait more than they compute. */
-export const SCENARIOS_AT_ONCE = 5;
+/**
+ * Scenario files that run side by side, on both API servers together. They wait more than they compute, those on the double
+ * most of all, of which the smallest run nearly consists.
+ */
+export const SCENARIOS_AT_ONCE: Readonly<Record<Size, number>> = { first: 9, all: 6, long: 5 };
 
 /** Scenarios that show each part at work on the real control plane: the seeds' documents, and the first of each rule book. */
 const FIRST_SCENARIOS: readonly string[] = [

@@ -12,7 +12,7 @@ const record = (title: string, more: Partial<TestRecord> = {}): TestRecord => ({
 });
 
 it("a scenario has one line with its times on both servers", () => {
-  const text = summary([record("A1"), record("A1", { project: "double", milliseconds: 200 })], []);
+  const text = summary([record("A1"), record("A1", { project: "double", milliseconds: 200 })], [], 5);
   expect(text).toContain("     0.2     1.5  A1");
 });
 
@@ -30,6 +30,7 @@ it("CORE-453 names the part that takes more of the real control plane than its b
       file("e2e/core/a.scenario.ts", "real", 900_000),
       file("e2e/core/a.scenario.ts", "double", 9_000),
     ],
+    5,
   );
   expect(text).toContain(
     "       0       0    1060  nacos-config: takes 212 s of the run on the real control plane, more than 210",
@@ -45,6 +46,7 @@ it("ends with the totals, after the failed tests with their errors", () => {
       record("A3", { state: "skipped" }),
     ],
     [],
+    5,
   );
   expect(text).toContain("failed\nreal e2e/core/a.scenario.ts > A2\n    first\n    second");
   expect(text).toContain("real: 1 passed, 1 failed");

@@ -1,6 +1,5 @@
 /** What a full run prints at its end. */
 import type { TestRecord } from "../rules/coverage.ts";
-import { SCENARIOS_AT_ONCE } from "./sizes.ts";
 
 /** What one part may take of a run on the real control plane, in seconds (CORE-453). */
 const REAL_BUDGET_S = 210;
@@ -13,9 +12,9 @@ export interface FileRecord {
   milliseconds: number;
 }
 
-/** Scenarios with their times, times of each part, failed tests, and the totals of the run. */
-export function summary(tests: readonly TestRecord[], files: readonly FileRecord[]): string {
-  return [scenarioTimes(tests), partTimes(files), failures(tests), totals(tests)]
+/** Scenarios with their times, times of each part, failed tests, and the totals of a run of `atOnce` files side by side. */
+export function summary(tests: readonly TestRecord[], files: readonly FileRecord[], atOnce: number): string {
+  return [scenarioTimes(tests), partTimes(files, atOnce), failures(tests), totals(tests)]
     .filter((part) => part.length > 0)
     .map((part) => part.join("\n"))
     .join("\n\n");
@@ -41,19 +40,19 @@ function partOf(file: string): string {
   return top === "e2e" ? `${top}/${folder}` : top;
 }
 
-function partTimes(files: readonly FileRecord[]): string[] {
+function partTimes(files: readonly FileRecord[], atOnce: number): string[] {
   const secondsOf = (records: readonly FileRecord[], project: string): number =>
     records
       .filter((record) => record.project === project)
       .reduce((sum, record) => sum + record.milliseconds / 1000, 0);
   const rows = [...Map.groupBy(files, ({ file }) => partOf(file))].sort().map(([part, records]) => {
     const cells = PROJECTS.map((project) => secondsOf(records, project).toFixed(0).padStart(8)).join("");
-    const share = secondsOf(records, "real") / SCENARIOS_AT_ONCE;
+    const share = secondsOf(records, "real") / atOnce;
     const tooMuch = `takes ${share.toFixed(0)} s of the run on the real control plane, more than ${REAL_BUDGET_S}`;
     return `${cells}  ${part}${share > REAL_BUDGET_S ? `: ${tooMuch}` : ""}`;
   });
   return [
-    `parts (seconds of their test files added up, of which scenarios run ${SCENARIOS_AT_ONCE} at once)`,
+    `parts (seconds of their test files added up, of which scenarios run ${atOnce} at once)`,
     PROJECTS.map((name) => name.padStart(8)).join(""),
     ...rows,
   ];

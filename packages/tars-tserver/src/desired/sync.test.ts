@@ -121,7 +121,7 @@ describe("StatefulSet", () => {
     spec.containers.unshift(side);
     spec.initContainers = [{ name: "warm", image: "w" }];
     spec.volumes = [
-      ...(spec.volumes as object[]),
+      ...spec.volumes!,
       { name: "own", emptyDir: {} },
       { name: "unused", emptyDir: {} },
     ];
