@@ -88,3 +88,20 @@ it.each([
   );
   expect(stage.cloudflare.state.tunnels.size).toBe(0);
 });
+
+it("TUN-008 the end of a tunnel waits for the peer too: cloudflared stays until the Lease is free", async () => {
+  const first = await stage.startManager();
+  await stage.create("ClusterTunnel", "main", { spec: { newTunnel: { name: "main" } } });
+  await stage.activeTunnel("main");
+  await first.stop();
+  const end = await holdLease();
+  await stage.remove("ClusterTunnel", "main");
+  await stage.startManager();
+  await eventually(async () =>
+    expect((await stage.ready("ClusterTunnel", "main")).reason).toBe("PeerOperatorActive"),
+  );
+  expect(await stage.find("Deployment", "main")).toBeDefined();
+  end();
+  await eventually(async () => expect(await stage.find("ClusterTunnel", "main")).toBeUndefined(), 120_000);
+  expect(await stage.find("Deployment", "main")).toBeUndefined();
+});

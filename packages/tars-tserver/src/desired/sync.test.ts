@@ -120,11 +120,7 @@ describe("StatefulSet", () => {
     const side = { name: "side", image: "s", volumeMounts: [{ name: "own", mountPath: "/own" }] };
     spec.containers.unshift(side);
     spec.initContainers = [{ name: "warm", image: "w" }];
-    spec.volumes = [
-      ...spec.volumes!,
-      { name: "own", emptyDir: {} },
-      { name: "unused", emptyDir: {} },
-    ];
+    spec.volumes = [...spec.volumes!, { name: "own", emptyDir: {} }, { name: "unused", emptyDir: {} }];
     spec.containers[1]!.livenessProbe = { tcpSocket: { port: 1 } };
     metadata.annotations = { note: "keep" };
     live.metadata.labels = { ...live.metadata.labels, mine: "1" };

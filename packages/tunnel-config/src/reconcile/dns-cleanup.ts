@@ -31,6 +31,8 @@ export async function cleanUp(run: DnsRun): Promise<void> {
     ctx.events.record(object, { type: "Warning", reason: "Orphaned", note });
   };
   if (annotations[ANNOTATIONS.forceDelete] === "true") return giveUp("force-delete is set");
+  // Waiting for the peer is no reason to give the record up, however long it takes.
+  await options.assertAlone(ctx.cache);
   let api: CloudflareApi;
   try {
     ({ api } = await resolveAccess(

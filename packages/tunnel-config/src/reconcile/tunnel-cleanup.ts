@@ -22,6 +22,8 @@ const GIVE_UP_MS = 900_000;
 export async function cleanUp(run: TunnelRun): Promise<number> {
   const { tunnel, ctx, options } = run;
   const { status, metadata, spec } = tunnel;
+  const forced = metadata.annotations?.[ANNOTATIONS.forceDelete] === "true";
+  if (!forced) await options.assertAlone(ctx.cache);
   const tunnelId = status?.tunnelId;
   const age = options.clock.now() - Date.parse(metadata.deletionTimestamp ?? "");
   if (tunnelId && age < SYNC_LIMIT_MS && !(await settingsAreGone(run, tunnelId))) return LOOK_AGAIN_MS;
@@ -41,7 +43,7 @@ export async function cleanUp(run: TunnelRun): Promise<number> {
     if (pods.items.length > 0) return LOOK_AGAIN_MS;
   }
   if (await isShared(run, tunnelId)) return orphaned(run, "another object has it too");
-  if (metadata.annotations?.[ANNOTATIONS.forceDelete] === "true") return orphaned(run, "force-delete is set");
+  if (forced) return orphaned(run, "force-delete is set");
   let access: Access;
   try {
     access = await resolveAccess(spec?.cloudflare, metadata.namespace ?? "", ctx.cache, options);
