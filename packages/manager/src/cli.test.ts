@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { ConfigurationError } from "@quartet/core";
 import { type Double, startDouble } from "@quartet/testing";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { eventually } from "@quartet/testing/stage";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { runCli } from "./cli.ts";
 import { echoModule } from "./echo.testkit.ts";
@@ -179,7 +180,7 @@ describe("against an API server", () => {
   it("CORE-262 stops with code 0 at SIGTERM", async () => {
     const signals = new Map<string, () => void>();
     const done = run(await flags(), {}, signals);
-    await vi.waitFor(async () => expect(await api.requests({ verb: "watch" })).not.toEqual([]));
+    await eventually(async () => expect(await api.requests({ verb: "watch" })).not.toEqual([]));
     await new Promise((resolve) => setTimeout(resolve, 100));
     signals.get("SIGTERM")!();
     expect((await done).code).toBe(0);
@@ -190,7 +191,7 @@ describe("against an API server", () => {
     const signals = new Map<string, () => void>();
     const exits: number[] = [];
     const done = run(await flags(), {}, signals, exits);
-    await vi.waitFor(async () => expect(await api.requests({ verb: "watch" })).not.toEqual([]));
+    await eventually(async () => expect(await api.requests({ verb: "watch" })).not.toEqual([]));
     await new Promise((resolve) => setTimeout(resolve, 100));
     signals.get("SIGINT")!();
     expect(exits).toEqual([]);

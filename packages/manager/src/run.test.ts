@@ -5,7 +5,8 @@ import { join } from "node:path";
 import type { ControllerModule, Manager, ManagerHandle } from "@quartet/core";
 import { createCa, issueServing, validating } from "@quartet/core/webhook";
 import { type Double, startDouble, type TestClient, testClient } from "@quartet/testing";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { eventually } from "@quartet/testing/stage";
+import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { parse } from "yaml";
 import { runCli } from "./cli.ts";
 import { ECHO, echoModule, installEcho } from "./echo.testkit.ts";
@@ -89,7 +90,7 @@ describe("a manager in this process", () => {
     await createEcho("a");
     const manager = await start();
     await manager.ready;
-    await vi.waitFor(async () => expect((await configMap("a-out")).body.data?.text).toBe("hello"));
+    await eventually(async () => expect((await configMap("a-out")).body.data?.text).toBe("hello"));
     const get = async (url: string): Promise<[number, string]> => {
       const response = await fetch(url);
       return [response.status, await response.text()];
@@ -112,7 +113,7 @@ describe("a manager in this process", () => {
     await installEcho(client);
     await createEcho("a");
     const manager = await start();
-    await vi.waitFor(async () => expect((await configMap("a-out")).code).toBe(200));
+    await eventually(async () => expect((await configMap("a-out")).code).toBe(200));
     const explain = async (...words: string[]): Promise<{ code: number; out: string; err: string }> => {
       const result = { out: "", err: "" };
       const code = await runCli({
@@ -127,7 +128,7 @@ describe("a manager in this process", () => {
       return { code, ...result };
     };
     // The ConfigMap is there a moment before its reconcile has ended.
-    const { code, out } = await vi.waitFor(async () => {
+    const { code, out } = await eventually(async () => {
       const answer = await explain("echo", "default/a");
       expect(answer.out).toContain("lastOutcome");
       return answer;
@@ -160,7 +161,7 @@ describe("a manager in this process", () => {
   it("CORE-282 is ready although a CRD is missing, and says which controller waits", async () => {
     const manager = await start();
     await manager.ready;
-    await vi.waitFor(() => expect(manager.manager.controllers()[0]!.state).toBe("WaitingForCRD"));
+    await eventually(() => expect(manager.manager.controllers()[0]!.state).toBe("WaitingForCRD"));
     expect(await manager.manager.metrics.render()).toContain(
       'quartet_controller_state{controller="echo",state="WaitingForCRD"} 1',
     );
@@ -356,7 +357,7 @@ describe("a manager in this process", () => {
     expect(controller?.options.maxConcurrentReconciles).toBe(2);
     await configure(7);
     // The file is looked at every 10 s
-    await vi.waitFor(() => expect(controller?.options.maxConcurrentReconciles).toBe(7), 20_000);
+    await eventually(() => expect(controller?.options.maxConcurrentReconciles).toBe(7), 20_000);
     expect(own?.options.maxConcurrentReconciles).toBe(3);
     const metrics = await (await fetch(`${manager.urls.metrics}/metrics`)).text();
     expect(metrics).toContain('controller_runtime_max_concurrent_reconciles{controller="echo"} 7');

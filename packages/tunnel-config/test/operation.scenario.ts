@@ -137,7 +137,9 @@ describe("somebody else in the account", () => {
     const ours = stage.remote(id);
     const kept = async (key: string): Promise<Loose> =>
       JSON.parse((await stage.get("ConfigMap", `tunnel-config-${id}`)).data[key]);
-    const { configVersion } = await kept("config.json");
+    // The document is written after the transmission.
+    const configVersion = tunnel.version;
+    await eventually(async () => expect(await kept("config.json")).toMatchObject({ configVersion }));
     const former = (await kept("history.json")).find(({ rules }: Loose) => rules === 1).version;
     await annotate({ "cloudflare-operator.io/drift-policy": "report" });
     await edit(foreign);

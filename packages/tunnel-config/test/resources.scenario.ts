@@ -1,7 +1,7 @@
 /** What holds for every kind with one counterpart in the account (sections 9.1 and 9.2). */
 import { setTimeout as sleep } from "node:timers/promises";
 import { ALL_PERMISSIONS } from "@quartet/testing";
-import { eventually, MAX_WRITES } from "@quartet/testing/stage";
+import { eventually, inTurns, MAX_WRITES } from "@quartet/testing/stage";
 import { describe, expect, it } from "vitest";
 import { RESOURCES, type ResourceCase } from "./support/resources.ts";
 import { withhold } from "./support/rights.ts";
@@ -28,9 +28,12 @@ interface Scene extends TunnelStage {
   gone(row: ResourceCase, name: string): Promise<void>;
 }
 
+const inTurn = inTurns();
+
 function sceneOf(stage: TunnelStage): Scene {
   const scene: Scene = {
     ...stage,
+    startManager: (options) => inTurn(() => stage.startManager(options)),
     condition: stage.ready,
     changing: (from = 0, of = /./) =>
       stage.cloudflare.requests

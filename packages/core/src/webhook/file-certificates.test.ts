@@ -2,6 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { PATIENTLY } from "../patience.testkit.ts";
 import { fakeClock } from "../testkit/fake-clock.ts";
 import { createCa, issueServing } from "./certificates.ts";
 import { followServingPair, readServingPair } from "./file-certificates.ts";
@@ -41,7 +42,7 @@ function follow(): { pairs: ServingPair[]; reads: boolean[]; look(): Promise<voi
     async look() {
       const before = reads.length;
       await clock.advance(10_000);
-      await vi.waitFor(() => expect(reads).toHaveLength(before + 1));
+      await vi.waitFor(() => expect(reads).toHaveLength(before + 1), PATIENTLY);
     },
   };
 }
@@ -51,7 +52,7 @@ describe("certificates from files", () => {
     const [first, second] = [await issue(), await issue()];
     await put(first);
     const { pairs, reads, look } = follow();
-    await vi.waitFor(() => expect(reads).toEqual([true]));
+    await vi.waitFor(() => expect(reads).toEqual([true]), PATIENTLY);
     await look();
     expect(pairs).toEqual([first]);
     await put(second);
@@ -63,7 +64,7 @@ describe("certificates from files", () => {
     const [first, second] = [await issue(), await issue()];
     await put(first);
     const { pairs, reads, look } = follow();
-    await vi.waitFor(() => expect(reads).toEqual([true]));
+    await vi.waitFor(() => expect(reads).toEqual([true]), PATIENTLY);
     await put({ cert: second.cert });
     await look();
     await put({ key: "not a key" });

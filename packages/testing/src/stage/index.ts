@@ -5,6 +5,7 @@
 export { type CaseTests, testCases } from "../replay/case-tests.ts";
 export { crdsOf } from "./crds.ts";
 export { eventually } from "./eventually.ts";
+export { inTurns } from "./in-turns.ts";
 export * from "./manager.ts";
 export * from "./objects.ts";
 export {

@@ -7,6 +7,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { ControllerModule } from "@quartet/core";
 import { describe, expect, it } from "vitest";
 import { eventually } from "./eventually.ts";
+import { inTurns, type StartInTurn } from "./in-turns.ts";
+import type { TestManager } from "./manager.ts";
 import type { Stage, StartOptions } from "./stage.ts";
 import { type Refusal, type RefusedBy, WORDS, withhold } from "./withhold.ts";
 
@@ -56,7 +58,7 @@ export interface RefusalSweep<S extends Stage> {
   readonly module: ControllerModule;
   open(): Promise<S>;
   /** Starts a manager; by default the stage does. */
-  start?(stage: S, options: StartOptions): Promise<{ stop(): Promise<void> }>;
+  start?(stage: S, options: StartOptions): Promise<TestManager>;
   readonly cases: readonly SweptRefusal<S>[];
   /** Writes that no case can be made for, with the reason: `verb group/resource`. */
   readonly without?: Readonly<Record<string, string>>;
@@ -72,6 +74,7 @@ export interface RefusalSweep<S extends Stage> {
 export function testRefusals<S extends Stage>(sweep: RefusalSweep<S>): void {
   const { ids, module, cases, without = {} } = sweep;
   const rows = cases.map((one) => [one.refused, one] as const);
+  const inTurn = inTurns();
   const real = process.env.QUARTET_TARGET === "real";
 
   it(`${ids}: every write that the module has a right to is refused once`, () => {
@@ -82,19 +85,19 @@ export function testRefusals<S extends Stage>(sweep: RefusalSweep<S>): void {
   describe.concurrent("refusals", () => {
     it.each(rows)(
       `${ids}: without the right to %s it says so, tries at growing intervals, and goes on when it may`,
-      async (_refused, one) => watchRefusal(sweep, one, "rights"),
+      async (_refused, one) => watchRefusal(sweep, inTurn, one, "rights"),
     );
 
     // The double has no policies.
     if (!real) return;
     it.each(rows)(
       `${ids}: a policy that denies %s is quoted, asked at growing intervals, and never in a loop`,
-      async (_refused, one) => watchRefusal(sweep, one, "policy"),
+      async (_refused, one) => watchRefusal(sweep, inTurn, one, "policy"),
     );
 
     it.each(cases.flatMap((one) => (one.also ?? []).map((by) => [one.refused, by, one] as const)))(
       `${ids}: %s refused by a %s is told, asked for at growing intervals, and goes on when it may`,
-      async (_refused, by, one) => watchRefusal(sweep, one, by),
+      async (_refused, by, one) => watchRefusal(sweep, inTurn, one, by),
     );
   });
 }
@@ -111,13 +114,14 @@ function writesOf({ rights }: ControllerModule): string[] {
 
 async function watchRefusal<S extends Stage>(
   sweep: RefusalSweep<S>,
+  inTurn: StartInTurn,
   { refused, prepare, provoke }: SweptRefusal<S>,
   by: RefusedBy,
 ): Promise<void> {
   const { module, told } = sweep;
   const stage = await sweep.open();
-  const start = (options: StartOptions): Promise<{ stop(): Promise<void> }> =>
-    sweep.start?.(stage, options) ?? stage.start({ modules: [module], ...options });
+  const start = (options: StartOptions): Promise<TestManager> =>
+    inTurn(() => sweep.start?.(stage, options) ?? stage.start({ modules: [module], ...options }));
   try {
     const manager = await start({});
     await prepare(stage);
@@ -149,7 +153,7 @@ function refusalOf(refused: string): Refusal {
   return { verb, group, resource: resource.join("/") };
 }
 
-/** Starts a manager that is refused a verb, provokes it, and watches it for 20 s. Throws when nothing was refused. */
+/** Starts a manager that is refused a verb, provokes it, and watches it for 20 s from the first refusal. Throws without one. */
 export async function refuse({
   stage,
   module,
@@ -160,15 +164,18 @@ export async function refuse({
 }: RefusalCase): Promise<Refused> {
   const start = more.start ?? ((options) => stage.start({ modules: [module], ...options }));
   const withheld = await withhold(by, stage, module, refusal);
-  await start({ kubeconfig: withheld.kubeconfig });
   const since = Date.now();
+  await start({ kubeconfig: withheld.kubeconfig });
   await provoke();
-  await sleep(WATCHED_MS);
-  const refusals = (await stage.requests(since)).filter(({ code, verb, resource, subresource, dryRun }) => {
-    const what = subresource === "" ? resource : `${resource}/${subresource}`;
-    return code >= 400 && !dryRun && verb === refusal.verb && what === refusal.resource;
+  const { at } = await eventually(async () => {
+    const first = (await stage.requests(since)).find(({ code, verb, resource, subresource, dryRun }) => {
+      const what = subresource === "" ? resource : `${resource}/${subresource}`;
+      return code >= 400 && !dryRun && verb === refusal.verb && what === refusal.resource;
+    });
+    if (first === undefined)
+      throw new Error(`nothing was refused: no ${refusal.verb} of ${refusal.resource}`);
+    return first;
   });
-  if (refusals.length === 0)
-    throw new Error(`nothing was refused: no ${refusal.verb} of ${refusal.resource}`);
-  return { writes: await stage.writes(refusals[0]!.at), lift: withheld.lift };
+  await sleep(Math.max(0, at + WATCHED_MS - Date.now()));
+  return { writes: await stage.writes(at), lift: withheld.lift };
 }
