@@ -1,6 +1,6 @@
 /**
- * Gives the memory that a start or a burst of work took back to the system, once the process is at rest. V8 does so by
- * itself after 100 s at the earliest, and for a small heap not always (docs/performance.md). All figures: CORE-529.
+ * Gives the memory that a start or a burst of work took back to the system, once the process is at rest. V8 alone had not
+ * done so after 70 s, and after 135 s not in every process. All figures: CORE-529.
  */
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
