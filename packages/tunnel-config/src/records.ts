@@ -1,4 +1,5 @@
 /** The controller of DNSRecords, and what concerns them. */
+
 import { type EventHandler, keyOf, type Manager, type MapFn, primaryChanged } from "@quartet/core";
 import { NODE, SERVICE } from "@quartet/core/kinds";
 import type { DNSRecord } from "./api.gen.ts";
@@ -9,6 +10,7 @@ import { CREDENTIALS, DNS_RECORD, DOMAIN, INGRESS } from "./kinds.ts";
 import { createBackoff } from "./reconcile/backoff.ts";
 import type { SimpleOptions } from "./reconcile/credentials.ts";
 import { createDnsReconcile } from "./reconcile/dns-record.ts";
+import { ROLE_INDEX, rolesOf, sharers } from "./reconcile/dns-sharing.ts";
 import { createWaiters } from "./reconcile/waiters.ts";
 import { createZoneRecords } from "./reconcile/zone-records.ts";
 import { createZones } from "./reconcile/zones.ts";
@@ -56,6 +58,8 @@ export function addRecords(
   const records = manager
     .controller("tunnel-dns-records")
     .for(DNS_RECORD, { onEvent })
+    .index(DNS_RECORD, ROLE_INDEX, rolesOf)
+    .watches(DNS_RECORD, sharers)
     .watches(DOMAIN, all, { predicates: [zoneFound] })
     .watches(CREDENTIALS, all, { predicates: [primaryChanged] })
     .index(DNS_RECORD, SOURCE_INDEX, (record) => {

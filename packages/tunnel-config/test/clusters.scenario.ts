@@ -1,6 +1,8 @@
 /** Clusters that share an account, and objects that share a record. */
+
 import { eventually, type TestManager } from "@quartet/testing/stage";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
+import { ANNOTATIONS } from "../src/constants.ts";
 import { type Loose, shareStage, type TunnelStage } from "./support/stage.ts";
 
 let stage: TunnelStage;
@@ -19,6 +21,10 @@ async function startManager(flags: Readonly<Record<string, string | boolean>> = 
 }
 
 const records = (): Loose[] => [...stage.cloudflare.state.zones.get("test-zone-id")!.records.values()];
+const names = (): string[] =>
+  records()
+    .map(({ name }) => name)
+    .sort();
 const networks = (): Loose[] =>
   [...stage.cloudflare.state.lists.networks.values()].filter(({ name }) => name === "office");
 
@@ -149,12 +155,58 @@ describe("one host of two Ingresses", () => {
     // Their DNSRecords would have one name.
     await stage.ingress("first", "a.example.com", "one");
     await stage.ingress("first-a", "example.com", "two");
-    await eventually(() =>
-      expect(
-        records()
-          .map(({ name }) => name)
-          .sort(),
-      ).toEqual(["a.example.com", "example.com"]),
-    );
+    await eventually(() => expect(names()).toEqual(["a.example.com", "example.com"]));
+  });
+});
+
+it("TUN-473 Ingresses that want one name for their DNSRecords at the same moment take none from each other", async () => {
+  const hosts: string[] = [];
+  for (const name of ["a", "b", "c"]) {
+    await stage.ingress(name, `www.${name}.example.com`, "one");
+    await stage.ingress(`${name}-www`, `${name}.example.com`, "two");
+    hosts.push(`www.${name}.example.com`, `${name}.example.com`);
+  }
+  await startManager();
+  // All of them wait for it, and go on together.
+  await stage.create("ClusterTunnel", "main", { spec: { newTunnel: { name: "main" } } });
+  await eventually(() => expect(names()).toEqual(hosts.sort()));
+  const objects = await stage.list("DNSRecord");
+  expect(objects.map(({ metadata }) => metadata.generation)).toEqual(hosts.map(() => 1));
+});
+
+describe("the host of an Ingress whose record another DNSRecord manages", () => {
+  const sharer = "shop-a-example-com";
+  const becomes = (name: string, reason: string) =>
+    eventually(async () => expect(await stage.ready("DNSRecord", name)).toMatchObject({ reason }));
+  beforeEach(async () => {
+    await startManager();
+    await stage.create("ClusterTunnel", "main", { spec: { newTunnel: { name: "main" } } });
+    const content = `${await stage.activeTunnel("main")}.cfargotunnel.com`;
+    await stage.create("DNSRecord", "by-hand", { spec: { name: "a.example.com", type: "CNAME", content } });
+    await becomes("by-hand", "Synced");
+    await stage.ingress("shop", "a.example.com", "one");
+    await becomes(sharer, "Shared");
+  });
+
+  it("TUN-929 gets its own when that is deleted", async () => {
+    await stage.remove("DNSRecord", "by-hand");
+    await becomes(sharer, "Synced");
+    expect(names()).toEqual(["a.example.com"]);
+  });
+
+  it("TUN-929 gets its own when that is given another name", async () => {
+    await stage.patch("DNSRecord", "by-hand", { spec: { name: "b.example.com" } });
+    await becomes(sharer, "Synced");
+    expect(names()).toEqual(["a.example.com", "b.example.com"]);
+  });
+
+  it("TUN-929 shares it again after a time of not being ready", async () => {
+    const pause = (value: string | null) =>
+      stage.patch("DNSRecord", sharer, { metadata: { annotations: { [ANNOTATIONS.pause]: value } } });
+    await pause("true");
+    await becomes(sharer, "Paused");
+    await pause(null);
+    await becomes(sharer, "Shared");
+    expect(records()).toMatchObject([{ comment: `[managed-by:DNSRecord/${stage.namespace}/by-hand]` }]);
   });
 });

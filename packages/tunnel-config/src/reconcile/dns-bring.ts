@@ -110,7 +110,7 @@ function claimAll(
   });
 }
 
-/** Writes the record; what was known of its name before is not believed any more. */
+/** Writes the record; what was known of its old and its new name is not believed any more. */
 async function writeKnown(
   run: DnsRun,
   api: CloudflareApi,
@@ -123,7 +123,8 @@ async function writeKnown(
     written = await writeShort(run, api, zone, wanted, found);
     return written;
   } finally {
-    if (written === undefined || written !== found) run.options.records.forget(api, zone.id, wanted.name);
+    if (written === undefined || written !== found)
+      for (const { name } of [wanted, found ?? wanted]) run.options.records.forget(api, zone.id, name);
   }
 }
 
@@ -160,7 +161,11 @@ async function formerRecords(
   const found: DnsRecord[] = [];
   for (const id of recordIds(object)) {
     const record = remote.find((one) => one.id === id) ?? (await api.record(zone.id, id));
-    if (record !== undefined) found.push(checked(run, record));
+    if (record === undefined) continue;
+    const marker = markerOf(record.comment);
+    if (marker === undefined || isSameMarker(marker, run.owner, true)) found.push(record);
+    // One that was made for a host may have shared it before a failure: the look-up by name decides (TUN-929).
+    else if (controllerOf(object) === undefined) throw managed(marker);
   }
   return found;
 }
@@ -182,13 +187,6 @@ async function recordsOfFormerZone({ object }: DnsRun, api: CloudflareApi, zone:
     if (record !== undefined) found.push(id);
   }
   return found;
-}
-
-/** A record that the status names, unless somebody else has taken it since. */
-function checked({ owner }: DnsRun, record: DnsRecord): DnsRecord {
-  const marker = markerOf(record.comment);
-  if (marker !== undefined && !isSameMarker(marker, owner, true)) throw managed(marker);
-  return record;
 }
 
 /** A record that stands where the wanted one would: ours, or to be adopted, or somebody else's. */

@@ -11,10 +11,12 @@ type Owner = Parameters<typeof keepDnsRecords>[1];
 function scene() {
   const stored = new Map<string, DNSRecord>();
   const told: string[] = [];
+  const store = async (_: unknown, one: DNSRecord) => void stored.set(one.metadata.name ?? "", one);
   const ctx = {
     cache: { list: async () => [...stored.values()] },
     client: {
-      applyOwned: async (_: unknown, one: DNSRecord) => void stored.set(one.metadata.name ?? "", one),
+      create: store,
+      update: store,
       deleteIfExists: async (_: unknown, { name }: { name: string }) => stored.delete(name),
     },
     events: { record: (_: unknown, { reason }: { reason: string }) => void told.push(reason) },
@@ -58,4 +60,21 @@ it("TUN-473 two Ingresses whose names and hosts read the same both have their re
   await keep(INGRESS_KIND, "shop-www", "example.com");
   expect(records()).toEqual(["Ingress shop: www.example.com", "Ingress shop-www: example.com"]);
   expect(told).toEqual([]);
+});
+
+it("TUN-473 a record that is put right keeps what others added, and loses credentials that the tunnel has not", async () => {
+  const { keep, stored } = scene();
+  await keep(INGRESS_KIND, "shop", "example.com");
+  const made = stored.get("shop-example-com")!;
+  const added = {
+    ...made,
+    metadata: { ...made.metadata, labels: { team: "a" }, finalizers: ["a/b"] },
+    spec: { ...made.spec, comment: "ours" },
+  };
+  stored.set("shop-example-com", {
+    ...added,
+    spec: { ...added.spec, content: "old", cloudflare: { secret: "old" } },
+  });
+  await keep(INGRESS_KIND, "shop", "example.com");
+  expect([...stored.values()]).toEqual([added]);
 });

@@ -30,6 +30,7 @@ export async function keepDnsRecords(
     const stored = there.get(name);
     return stored !== undefined && isControlledBy(stored, object);
   };
+  const ownerReferences = [controllerReference(kind, object)];
   const names = new Set<string>();
   for (const record of wanted) {
     const { name: usual = "" } = record.metadata;
@@ -38,14 +39,23 @@ export async function keepDnsRecords(
     const name = isOwn(other) || (there.has(usual) && !isOwn(usual)) ? other : usual;
     names.add(name);
     const stored = there.get(name);
-    const ownerReferences = [controllerReference(kind, object)];
-    const next = { ...record, metadata: { ...record.metadata, name, ownerReferences } };
-    if (stored !== undefined && !isOwn(name)) {
+    const next = { ...record, metadata: { ...record.metadata, name } };
+    // Not an apply: it would take the object from another owner who chose the name at the same moment.
+    if (stored === undefined)
+      await ctx.client.create(DNS_RECORD, { ...next, metadata: { ...next.metadata, ownerReferences } });
+    else if (!isOwn(name)) {
       const note = `DNSRecord ${namespace}/${name} is there already and not ours; ${record.spec.name} gets no record`;
       ctx.events.record(object, { type: "Warning", reason: "NameTaken", note, distinct: note });
-    } else if (stored === undefined || !holds(stored, next)) await ctx.client.applyOwned(DNS_RECORD, next);
+    } else if (!holds(stored, next)) await ctx.client.update(DNS_RECORD, updated(stored, next));
   }
   for (const [name, stored] of there) {
     if (!names.has(name) && isOwn(name)) await ctx.client.deleteIfExists(DNS_RECORD, keyOf(stored));
   }
+}
+
+/** What others have added stays; the credentials are those of the tunnel alone. */
+function updated(stored: Cached<DNSRecord>, wanted: DNSRecord): DNSRecord {
+  const { cloudflare: _, ...spec } = stored.spec;
+  const metadata = { ...stored.metadata, labels: { ...stored.metadata.labels, ...wanted.metadata.labels } };
+  return { ...stored, metadata, spec: { ...spec, ...wanted.spec } } as DNSRecord;
 }

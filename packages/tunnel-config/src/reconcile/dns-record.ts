@@ -1,4 +1,5 @@
 /** DNSRecords: one remote record each, never one of somebody else (sections 9.1 to 9.3). */
+
 import {
   type Condition,
   finalizer,
@@ -17,6 +18,7 @@ import { ConflictProblem } from "./conflict.ts";
 import { bring, type Done } from "./dns-bring.ts";
 import { cleanUp } from "./dns-cleanup.ts";
 import type { DnsOptions, DnsRun } from "./dns-run.ts";
+import { sharedRevision } from "./dns-sharing.ts";
 import { type Followed, follow } from "./dns-source.ts";
 import { Problem, problemOf } from "./problem.ts";
 import { reportProblem, reportReady } from "./report.ts";
@@ -58,7 +60,12 @@ export function createDnsReconcile(options: DnsOptions): Reconcile {
         return await withoutSource(run, report, followed.gone);
       }
       const contents = followed?.contents;
-      const hash = hashOf([object.spec, object.metadata.annotations ?? {}, contents ?? []]);
+      const hash = hashOf([
+        object.spec,
+        object.metadata.annotations ?? {},
+        contents ?? [],
+        sharedRevision(run),
+      ]);
       const last = compared.get(id);
       const ready = isTrue(
         object,
