@@ -1,5 +1,5 @@
 /** The samples on a real control plane: their objects are applied as they are, and the agent runs beside a real nginx. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { attachControlPlane, type ControlPlane, portAllocator } from "@quartet/testing";
 import { afterEach, beforeEach, expect, inject, it } from "vitest";
@@ -58,6 +58,10 @@ async function applySample(file: string, replace: (text: string) => string): Pro
   }
 }
 
+/** Process identifiers of the children of a process. */
+const childrenOf = (pid: string): string[] =>
+  spawnSync("pgrep", ["-P", pid.trim()], { encoding: "utf8" }).stdout.split("\n").filter(Boolean);
+
 it("CONFD-K8S-16 CONFD-K8S-13 CONFD-CMD-2 CONFD-CMD-3 nginx serves the edited configuration of the sample, and keeps the old one when the check fails", async () => {
   const { scene, namespace } = cluster;
   const port = await ports.allocate();
@@ -80,8 +84,14 @@ it("CONFD-K8S-16 CONFD-K8S-13 CONFD-CMD-2 CONFD-CMD-3 nginx serves the edited co
     );
   await eventually(served, (text) => text === "hello\n");
   const pid = scene.read("nginx.pid");
+  const [oldWorker] = childrenOf(pid);
   await cluster.patch("configmaps", "web", { data: { greeting: "good day" } });
   await eventually(served, (text) => text === "good day\n");
+  // For a moment after a reload nginx answers with its old and its new workers.
+  await eventually(
+    () => childrenOf(pid),
+    (workers) => workers.length === 1 && workers[0] !== oldWorker,
+  );
   await cluster.patch("configmaps", "web", { data: { greeting: 'broken"; no such directive; "' } });
   await eventually(
     agent.log,

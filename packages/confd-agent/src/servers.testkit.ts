@@ -239,6 +239,8 @@ export async function startRedis(
     command: "redis-server",
     args: [
       ...(tls ? tlsArguments(port, folder) : ["--port", String(port)]),
+      // By default the bus of a cluster is 10000 above the port, where any client connection may be.
+      ...(args.includes("--cluster-enabled") ? ["--cluster-port", String(await ports.allocate())] : []),
       "--bind",
       "127.0.0.1",
       "--dir",
