@@ -16,6 +16,12 @@ export interface Report {
 /** Writes every test's project, title, state and time to `reports/tests.json`; errors outside of tests as failures. */
 export function rulesReporter(): Reporter {
   return {
+    // Vitest tells why a test failed at the end of the run alone, and not at all when that is interrupted.
+    onTestModuleEnd(module) {
+      for (const { project, file, title, error } of recordsOf(module)) {
+        if (error !== undefined) process.stderr.write(`FAILED ${project} ${file} > ${title}\n${error}\n`);
+      }
+    },
     onTestRunEnd(modules: readonly TestModule[], unhandled: readonly SerializedError[]) {
       const tests = modules.flatMap(recordsOf);
       for (const error of unhandled) {
