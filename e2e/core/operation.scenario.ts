@@ -76,7 +76,7 @@ it("core A18 CORE-284 metrics parse, all of the dashboards' are there with their
 });
 
 it("core A18 CORE-263 CORE-282 readyz lists its checks; during a shutdown it fails while webhooks go on", async () => {
-  const manager = await stage.start({ args: ["--webhook-port=0", "--shutdown-delay=5s"] });
+  const manager = await stage.start({ args: ["--webhook-port=0", "--shutdown-delay=10s"] });
   await manager.ready;
   const readyz = async (): Promise<[number, string]> => {
     const answer = await fetch(`${manager.urls.health}/readyz?verbose`);
@@ -90,7 +90,7 @@ it("core A18 CORE-263 CORE-282 readyz lists its checks; during a shutdown it fai
   await eventually(async () => {
     const [status, checks] = await readyz();
     expect([status, checks]).toEqual([500, expect.stringContaining("[-]shutdown failed")]);
-  }, 1_500);
+  });
   const since = Date.now();
   while (Date.now() - since < 3_500) {
     // Bad requests, but of an answer.

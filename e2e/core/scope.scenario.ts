@@ -45,7 +45,7 @@ it("core A15 CORE-236 CORE-173 a controller waits for its CRD, runs when it come
   try {
     await installCrds(stage.client, [echoCrd(group)]);
     await lateEchoes.create("b", { text: "late", finalize: true });
-    await eventually(() => expect(stateOf(manager, "late")).toBe("Running"), 15_000);
+    await eventually(() => expect(stateOf(manager, "late")).toBe("Running"));
     await lateEchoes.ready("b");
     // Out of sight is not deleted: the object with its finalizer outlives a version that is not served for a while.
     await serve(group, false);

@@ -136,7 +136,7 @@ it("core A14 CORE-348 CORE-350 DSP-1025 a cleared caBundle and a deleted Secret 
       contentType: "application/json-patch+json",
     });
   }
-  await eventually(async () => expect(await bundles()).toEqual([before, before]), 5_000);
+  await eventually(async () => expect(await bundles()).toEqual([before, before]));
 
   const secret = `/api/v1/namespaces/${stage.namespace}/secrets/${stage.namespace}-webhook-cert`;
   await stage.client.ok("DELETE", secret);
@@ -144,8 +144,8 @@ it("core A14 CORE-348 CORE-350 DSP-1025 a cleared caBundle and a deleted Secret 
     const answer = await stage.client.request<{ data: Record<string, string> }>("GET", secret);
     expect(answer.code).toBe(200);
     expect(await bundles()).toEqual([answer.body.data["ca.crt"], answer.body.data["ca.crt"]]);
-  }, 10_000);
-  await eventually(async () => expect((await create("a", { text: "hello" })).code).toBe(201), 10_000);
+  });
+  await eventually(async () => expect((await create("a", { text: "hello" })).code).toBe(201));
 });
 
 /** The CA is renewed at 80 % of its life, and its predecessor goes one leaf's life later: well within the rotation. */

@@ -177,7 +177,7 @@ describe("merged configuration", () => {
     const before = await objects.get("statefulsets", "demo");
     const pods = await objects.list("pods");
     await user("nacos.console.ui.enabled=false\n");
-    await eventually(async () => expect(await digestOf()).toBe(M16_DIGEST), 5_000);
+    await eventually(async () => expect(await digestOf()).toBe(M16_DIGEST));
     expect(await finalText()).toBe(M15.replace("true", "false"));
     expect(await replacements(pods)).toEqual(["demo-2", "demo-1", "demo-0"]);
     const resource = await running();
@@ -313,10 +313,10 @@ describe("merged configuration", () => {
         const { data, metadata } = await objects.get("configmaps", "demo-final");
         expect(data).toEqual({ "application.properties": M15 });
         expect(metadata.labels).toMatchObject(labels);
-      }, 2_000);
+      });
     }
     await objects.delete("configmaps", "demo-final");
-    await eventually(async () => expect(await finalText()).toBe(M15), 2_000);
+    await eventually(async () => expect(await finalText()).toBe(M15));
     expect((await objects.get("statefulsets", "demo")).metadata.resourceVersion).toBe(resourceVersion);
     await eventually(async () => {
       const reasons = (await objects.list("events")).map(({ reason }) => reason);

@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, vi } from "vitest";
+import { PATIENTLY } from "../patience.testkit.ts";
 import { fakeClock } from "../testkit/fake-clock.ts";
 import { newAuthority } from "./certificates.testkit.ts";
 import { loadConnection } from "./load-connection.ts";
@@ -71,7 +72,7 @@ it("CORE-105 a changed client certificate file makes new sockets; a running watc
   await client.get(CONFIG_MAP, KEY);
   expect(server.requests.map(({ user }) => user)).toEqual(["before", "before", "before", "after"]);
   expect(server.opened()).toBe(3);
-  await vi.waitFor(() => expect(server.open()).toBe(2));
+  await vi.waitFor(() => expect(server.open()).toBe(2), PATIENTLY);
   await expect(events.next()).resolves.toMatchObject({ value: { type: "MODIFIED" } });
   await events.return?.();
 });
@@ -92,7 +93,7 @@ it("CORE-105 lets a request that runs finish on its old socket, which then close
   });
   await clock.advance(30_000);
   const slow = client.get(CONFIG_MAP, KEY, { resourceVersion: "1" });
-  await vi.waitFor(() => expect(server.requests).toHaveLength(1));
+  await vi.waitFor(() => expect(server.requests).toHaveLength(1), PATIENTLY);
   writeFileSync(join(folder, "ca.crt"), `${server.ca}\n${(await newAuthority()).ca}`);
   await clock.advance(30_000);
   await client.get(CONFIG_MAP, KEY);
@@ -100,7 +101,7 @@ it("CORE-105 lets a request that runs finish on its old socket, which then close
   expect(server.open()).toBe(2);
   release();
   await expect(slow).resolves.toBeDefined();
-  await vi.waitFor(() => expect(server.open()).toBe(1));
+  await vi.waitFor(() => expect(server.open()).toBe(1), PATIENTLY);
   await client.get(CONFIG_MAP, KEY);
   expect(server.opened()).toBe(2);
 });

@@ -1,4 +1,5 @@
 import { expect, it, vi } from "vitest";
+import { PATIENTLY } from "../patience.testkit.ts";
 import { type FakeClock, fakeClock } from "../testkit/fake-clock.ts";
 import { CONTENDED_BACKOFF, retryOnConflict } from "./retry-on-conflict.ts";
 import { answer, CONFIG_MAP, object, serve, status } from "./testkit.testkit.ts";
@@ -24,7 +25,7 @@ const contended = (conflicts: number, code = 409, reason = "Conflict") => {
 async function waits(clock: FakeClock, count: number, work: Promise<unknown>): Promise<number[]> {
   const seen: number[] = [];
   for (let wait = 0; wait < count; wait++) {
-    await vi.waitFor(() => expect(clock.pending).toBe(1), { interval: 1 });
+    await vi.waitFor(() => expect(clock.pending).toBe(1), PATIENTLY);
     const before = clock.monotonic();
     while (clock.pending === 1) await clock.advance(0.25);
     seen.push(clock.monotonic() - before);

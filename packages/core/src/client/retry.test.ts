@@ -1,6 +1,7 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { expect, it, vi } from "vitest";
+import { PATIENTLY } from "../patience.testkit.ts";
 import { type FakeClock, fakeClock } from "../testkit/fake-clock.ts";
 import { isResourceVersionTooLarge } from "./errors.ts";
 import type { ClientObserver, RequestReport } from "./observer.ts";
@@ -23,7 +24,7 @@ const THING = object(CONFIG_MAP, "a", { resourceVersion: "1" });
 const ok: Handler = (_, response) => answer(response, 200, THING);
 
 const received = (server: TestServer, count: number): Promise<void> =>
-  vi.waitFor(() => expect(server.requests.length).toBe(count), { timeout: 5_000, interval: 2 });
+  vi.waitFor(() => expect(server.requests.length).toBe(count), PATIENTLY);
 
 /** Tells when the client waits before a repeat: it reports the repeat and then sleeps at once. */
 function repeats(): { observer: ClientObserver; codes: string[]; waiting(count: number): Promise<void> } {
@@ -31,7 +32,7 @@ function repeats(): { observer: ClientObserver; codes: string[]; waiting(count: 
   return {
     codes,
     observer: { onRetry: ({ code }) => void codes.push(code) },
-    waiting: (count) => vi.waitFor(() => expect(codes).toHaveLength(count), { timeout: 5_000, interval: 2 }),
+    waiting: (count) => vi.waitFor(() => expect(codes).toHaveLength(count), PATIENTLY),
   };
 }
 

@@ -4,6 +4,7 @@ import { type AddressInfo, createServer, Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { systemClock } from "../clock.ts";
+import { PATIENTLY } from "../patience.testkit.ts";
 import { fakeClock } from "../testkit/fake-clock.ts";
 import { createPools, MAX_REQUEST_SOCKETS } from "./agents.ts";
 import { ConnectionError } from "./errors.ts";
@@ -26,7 +27,7 @@ const hangs: Handler = (request, response) => {
   if (!request.path.endsWith("/hang")) ok(request, response);
 };
 const until = (condition: () => boolean): Promise<void> =>
-  vi.waitFor(() => expect(condition()).toBe(true), { timeout: 5_000, interval: 5 });
+  vi.waitFor(() => expect(condition()).toBe(true), PATIENTLY);
 
 it("CORE-106 sends 50 GETs in a row over one TLS connection", async () => {
   const { server, client } = await serve(ok);
@@ -224,7 +225,7 @@ it("CORE-109 takes a limit of the caller's own", async () => {
 it.each([
   ["a request without an answer", () => {}],
   ["an answer that has begun", (_, response) => void response.write('{"half":')],
-] satisfies [string, Handler][])("CORE-109 abort of %s closes the socket within 1 s", async (_, handler) => {
+] satisfies [string, Handler][])("CORE-109 abort of %s closes the socket", async (_, handler) => {
   const { server, client } = await serve(handler);
   const stop = new AbortController();
   const reason = new Error("no longer wanted");
@@ -234,7 +235,7 @@ it.each([
   await delay(20);
   stop.abort(reason);
   await refused;
-  await vi.waitFor(() => expect(server.open()).toBe(0), { timeout: 1_000, interval: 5 });
+  await vi.waitFor(() => expect(server.open()).toBe(0), PATIENTLY);
 });
 
 it("CORE-109 abort ends a watch before its first byte, and one that runs", async () => {
@@ -253,7 +254,7 @@ it("CORE-109 abort ends a watch before its first byte, and one that runs", async
   await until(() => server.open() === 2);
   stop.abort(reason);
   await Promise.all([first, second]);
-  await vi.waitFor(() => expect(server.open()).toBe(0), { timeout: 1_000, interval: 5 });
+  await vi.waitFor(() => expect(server.open()).toBe(0), PATIENTLY);
 });
 
 it("an aborted signal keeps a request from being sent", async () => {

@@ -12,6 +12,7 @@ import { newAuthority } from "../client/certificates.testkit.ts";
 import type { Client } from "../client/types.ts";
 import type { SourceReader } from "../controller/types.ts";
 import { defineKind, type Kind, type ObjectKey } from "../object.ts";
+import { PATIENTLY } from "../patience.testkit.ts";
 import type { BoundWebhook } from "./bind.ts";
 import { createCa, issueServing } from "./certificates.ts";
 import type { AdmissionResponse } from "./review.ts";
@@ -183,7 +184,7 @@ describe("webhook server", () => {
     const { server, ca, call } = await serve([slow, quick], { maxBodyBytes: 1024 * 1024 });
     const large = { body: review({ object: echo({ text: "x".repeat(900_000) }) }) };
     const calls = [call("/v", large), call("/v", large)];
-    await vi.waitFor(() => expect(running).toBe(1));
+    await vi.waitFor(() => expect(running).toBe(1), PATIENTLY);
     expect((await call("/quick", { body: review({ object: echo({}) }) })).code).toBe(200);
     expect(running).toBe(1);
     release();

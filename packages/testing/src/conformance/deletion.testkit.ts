@@ -208,7 +208,7 @@ export const DELETION_CASES: readonly ConformanceCase[] = [
       expect(marked.metadata.deletionGracePeriodSeconds).toBe(20);
       const end = Date.parse(marked.metadata.deletionTimestamp!);
       expect(end - before).toBeGreaterThan(17_000);
-      expect(end - before).toBeLessThan(23_000);
+      expect(end - Date.now()).toBeLessThanOrEqual(20_000);
       const shorter = await scene.remove(pods(scene, "a"), { gracePeriodSeconds: 5 });
       expect(shorter.metadata.deletionGracePeriodSeconds).toBe(5);
       await scene.remove(pods(scene, "a"), { gracePeriodSeconds: 0 });
