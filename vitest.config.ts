@@ -31,6 +31,8 @@ const SCENARIOS = { maxWorkers: SCENARIOS_AT_ONCE[size], sequence: { groupOrder:
 export default defineConfig({
   resolve: { conditions },
   ssr: { resolve: { conditions, externalConditions: conditions } },
+  // Where the global set-up runs, which would else start the control plane of the last build.
+  environments: { __vitest__: { resolve: { conditions, externalConditions: conditions } } },
   test: {
     // A full run (tools/test.ts) leaves the record that `npm run rules` reads.
     reporters: process.env.QUARTET_FULL_RUN === "1" ? ["default", rulesReporter()] : ["default"],

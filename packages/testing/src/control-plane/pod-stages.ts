@@ -5,6 +5,7 @@ import {
   exists,
   FAILING_IMAGE_TAG,
   isMissing,
+  isNotTrue,
   isOneOf,
   isTrue,
   type Stage,
@@ -233,7 +234,12 @@ ${GENERATION}${CONDITIONS}${CONTAINERS}${INIT_CONTAINERS}${ADDRESSES}`,
   {
     name: "pod-delete",
     kind: "Pod",
-    when: [exists(".metadata.deletionTimestamp"), isMissing(".metadata.finalizers[]?")],
+    when: [
+      exists(".metadata.deletionTimestamp"),
+      isMissing(".metadata.finalizers[]?"),
+      // Without a grace period the API server removes the pod itself: a deletion could only hit its successor.
+      isNotTrue(".metadata.deletionGracePeriodSeconds == 0 | tostring"),
+    ],
     delayFrom: annotation(deleteDelay),
     delay: { durationMilliseconds: DELETE_MS },
     next: { delete: true },

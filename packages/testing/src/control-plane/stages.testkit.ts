@@ -128,6 +128,15 @@ export function defineStageTests(connect: () => TestClient): void {
       expect(Date.now() - changed).toBeLessThan(delayMs);
     });
 
+    it("CORE-446 outlive a pod of their name that was deleted by force", async () => {
+      const annotations = { [TEST_ANNOTATIONS.deleteDelay]: "0s" };
+      for (let round = 0; round < 40; round++) {
+        const { metadata } = await createPod({ annotations });
+        expect((await untilReady()).metadata.uid).toBe(metadata.uid);
+        await client.ok("DELETE", `${pods()}/p?gracePeriodSeconds=0`);
+      }
+    });
+
     it("are not ready while quartet.io/test-hold is set, and become ready when it is removed", async () => {
       await createPod({ annotations: { [TEST_ANNOTATIONS.hold]: "true" } });
       const held = await untilPod(({ status }) => status.phase === "Running");
