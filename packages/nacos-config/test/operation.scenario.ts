@@ -236,7 +236,7 @@ describe("operation", () => {
       expect((await objects.get("configmaps", "demo-final")).data?.["application.properties"]).toContain(
         "a=1",
       );
-    });
+    }, 4_000);
     expect(await generation()).toBe(before + 2);
     const resource = await running();
     expect(resource.status?.configDigest).toBe(await digestOf());

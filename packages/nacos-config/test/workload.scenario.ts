@@ -307,9 +307,12 @@ describe("workload", () => {
     await objects.patch("services", "demo-client", { spec: { selector: { app: "other" } } });
     await eventually(async () => {
       expect((await objects.get("services", "demo-client")).spec.selector).toMatchObject({ app: "demo" });
-    });
+    }, 2_000);
     await objects.delete("services", "demo-headless");
-    await eventually(async () => expect(await objects.find("services", "demo-headless")).toBeDefined());
+    await eventually(
+      async () => expect(await objects.find("services", "demo-headless")).toBeDefined(),
+      2_000,
+    );
     const image = [{ op: "replace", path: "/spec/template/spec/containers/0/image", value: "theirs:1" }];
     const path = `/apis/apps/v1/namespaces/${stage.namespace}/statefulsets/demo`;
     await stage.client.ok("PATCH", path, image, { contentType: "application/json-patch+json" });

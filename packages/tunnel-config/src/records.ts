@@ -1,5 +1,4 @@
 /** The controller of DNSRecords, and what concerns them. */
-
 import { type EventHandler, keyOf, type Manager, type MapFn, primaryChanged } from "@quartet/core";
 import { NODE, SERVICE } from "@quartet/core/kinds";
 import type { DNSRecord } from "./api.gen.ts";

@@ -1,5 +1,4 @@
 /** Clusters that share an account, and objects that share a record. */
-
 import { eventually, type TestManager } from "@quartet/testing/stage";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { ANNOTATIONS } from "../src/constants.ts";
@@ -172,6 +171,21 @@ it("TUN-473 Ingresses that want one name for their DNSRecords at the same moment
   await eventually(() => expect(names()).toEqual(hosts.sort()));
   const objects = await stage.list("DNSRecord");
   expect(objects.map(({ metadata }) => metadata.generation)).toEqual(hosts.map(() => 1));
+});
+
+it("TUN-473 the DNSRecord of an Ingress is put right after an edit, and keeps what was added", async () => {
+  await startManager();
+  await stage.create("ClusterTunnel", "main", { spec: { newTunnel: { name: "main" } } });
+  await stage.ingress("shop", "a.example.com", "one");
+  const name = "shop-a-example-com";
+  const { metadata, spec } = await eventually(() => stage.get("DNSRecord", name));
+  await stage.patch("DNSRecord", name, { spec: { content: "other.example.com", comment: "ours" } });
+  await eventually(async () =>
+    expect(await stage.get("DNSRecord", name)).toMatchObject({
+      metadata: { uid: metadata.uid },
+      spec: { ...spec, comment: "ours" },
+    }),
+  );
 });
 
 describe("the host of an Ingress whose record another DNSRecord manages", () => {

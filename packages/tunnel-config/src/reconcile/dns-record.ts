@@ -1,5 +1,4 @@
 /** DNSRecords: one remote record each, never one of somebody else (sections 9.1 to 9.3). */
-
 import {
   type Condition,
   finalizer,
