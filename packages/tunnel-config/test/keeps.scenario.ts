@@ -61,7 +61,9 @@ describe("a tunnel", () => {
     expect(await condition("Adopted")).toMatchObject({ status: "True" });
     await removed("ClusterTunnel", "main");
     expect(remote(id)).toMatchObject({ name: "theirs", deleted_at: null });
-    expect(await stage.events("main")).toContainEqual(expect.stringMatching(/^Normal Kept /));
+    await eventually(async () =>
+      expect(await stage.events("main")).toContainEqual(expect.stringMatching(/^Normal Kept /)),
+    );
     expect(calls(/cfd_tunnel\/[^/]+$/)).toEqual([]);
   });
 

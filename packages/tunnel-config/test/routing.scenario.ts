@@ -16,6 +16,20 @@ async function createTunnel(): Promise<string> {
   return stage.activeTunnel("main");
 }
 
+/** An IngressClass whose parameters are the TunnelIngressClassConfig of the same name. */
+async function createClass(name: string): Promise<void> {
+  const parameters = {
+    apiGroup: "networking.cloudflare-operator.io",
+    kind: "TunnelIngressClassConfig",
+    name,
+    namespace: stage.namespace,
+    scope: "Namespace",
+  };
+  await stage.create("IngressClass", name, {
+    spec: { controller: "cloudflare-operator.io/ingress-controller", parameters },
+  });
+}
+
 describe("routing", () => {
   it("tunnel-config A4 TUN-411 TUN-602 TUN-606 a wildcard of a binding does not hide the host of an Ingress", async () => {
     const id = await createTunnel();
@@ -168,16 +182,7 @@ describe("routing", () => {
   });
 
   it("TUN-473 TUN-474 TUN-477 TUN-478 an Ingress follows its class, its Services and its hosts", async () => {
-    const parameters = {
-      apiGroup: "networking.cloudflare-operator.io",
-      kind: "TunnelIngressClassConfig",
-      name: "own",
-      namespace: stage.namespace,
-      scope: "Namespace",
-    };
-    await stage.create("IngressClass", "own", {
-      spec: { controller: "cloudflare-operator.io/ingress-controller", parameters },
-    });
+    await createClass("own");
     const backend = { service: { name: "web", port: { name: "web" } } };
     const rule = (host: string) => ({ host, http: { paths: [{ path: "/", pathType: "Prefix", backend }] } });
     await stage.create("Ingress", "i", {
@@ -212,6 +217,28 @@ describe("routing", () => {
     await eventually(() => expect(stage.hosts(id)).toEqual(["b.example.com", undefined]));
     await config({ watchNamespaces: ["elsewhere"] });
     await eventually(() => expect(stage.hosts(id)).toEqual([undefined]));
+  });
+
+  it("TUN-222 an Ingress whose class names a deleted tunnel is told so, and keeps its address", async () => {
+    const id = await createTunnel();
+    await stage.create("TunnelIngressClassConfig", "named", {
+      spec: { tunnelRef: { kind: "ClusterTunnel", name: "main" } },
+    });
+    await createClass("named");
+    await stage.ingress("a", "a.example.com", "a");
+    await stage.patch("Ingress", "a", { spec: { ingressClassName: "named" } });
+    const address = async () => (await stage.get("Ingress", "a")).status.loadBalancer.ingress;
+    await eventually(async () => {
+      expect((await stage.get("TunnelIngressClassConfig", "named")).status.ingressCount).toBe(1);
+      expect(await address()).toEqual([{ hostname: `${id}.cfargotunnel.com` }]);
+    });
+    await stage.remove("ClusterTunnel", "main");
+    await eventually(async () =>
+      expect(await stage.events("a")).toContainEqual(
+        expect.stringContaining("Warning TunnelNotReady there is no ClusterTunnel"),
+      ),
+    );
+    expect(await address()).toEqual([{ hostname: `${id}.cfargotunnel.com` }]);
   });
 
   it("TUN-307 TUN-317 TUN-320 what somebody writes into the ConfigMap does not reach the account, and is put right", async () => {

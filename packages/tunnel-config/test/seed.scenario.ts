@@ -77,6 +77,7 @@ describe("seed", () => {
     const { id } = await existingTunnel("main");
     const spec = { existingTunnel: { id }, enableWarpRouting: true };
     await stage.create("ClusterTunnel", "main", { spec });
+    await tunnelId();
     await stage.ingress("api", "api.example.com", "svc-api");
     const warp = () => stage.remote(id)?.["warp-routing"]?.enabled;
     await eventually(() => expect([rules(id), warp()]).toEqual([[rule("api"), LAST], true]));
@@ -93,11 +94,13 @@ describe("seed", () => {
     await eventually(() => expect([rules(id), warp()]).toEqual([[rule("api"), LAST], false]));
     const config = await stage.get("ConfigMap", `tunnel-config-${id}`);
     expect(config.metadata.ownerReferences).toBeUndefined();
+    await eventually(async () =>
+      expect(await stage.events("api")).toContainEqual(
+        expect.stringMatching(/^Warning ConfigError .* 0 ClusterTunnels .*create one/),
+      ),
+    );
     const address = [{ hostname: `${id}.cfargotunnel.com` }];
     expect((await stage.get("Ingress", "api")).status.loadBalancer.ingress).toEqual(address);
-    await eventually(async () =>
-      expect(await stage.events("api")).toContainEqual(expect.stringContaining("Warning TunnelNotReady")),
-    );
     expect(stage.cloudflare.state.tunnels.get(id)?.fields.deleted_at).toBeNull();
 
     await stage.remove("Ingress", "api");

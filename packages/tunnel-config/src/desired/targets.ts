@@ -78,9 +78,10 @@ export function classTarget(ingressClass: Cached<IngressClass>, world: ClassWorl
     const [only, ...others] = world.clusterTunnels;
     if (only !== undefined && others.length === 0)
       return { state: "known", ref: { kind: "ClusterTunnel", namespace: "", name: only } };
+    const remedy = only === undefined ? "create one, or set" : "set";
     return wrong(
       `it has no parameters and the cluster has ${world.clusterTunnels.length} ClusterTunnels instead of one; ` +
-        "set spec.parameters to a TunnelIngressClassConfig",
+        `${remedy} spec.parameters to a TunnelIngressClassConfig`,
     );
   }
   if (parameters.apiGroup !== GROUP || parameters.kind !== "TunnelIngressClassConfig") {
