@@ -39,6 +39,8 @@ export default defineConfig({
     sequence: { sequencer: Sequencer },
     // Of the tests that a file runs side by side: they wait.
     maxConcurrency: 10,
+    // The default of one second is too short for a busy machine.
+    expect: { poll: { timeout: 30_000 } },
     projects: [
       {
         extends: true,

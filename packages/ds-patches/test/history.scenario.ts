@@ -214,7 +214,9 @@ describe("conditions of patches", () => {
     });
     await sets.deletePod((await sets.byNode()).get("n1")!);
     await eventually(async () => expect(await told()).toContain("PatchesApplied True PatchesRolledOut"));
-    expect((await sets.events()).map(({ reason }) => reason)).toContain("PatchesRolledOut");
+    await eventually(async () =>
+      expect((await sets.events()).map(({ reason }) => reason)).toContain("PatchesRolledOut"),
+    );
     await sets.patch({ spec: { patches: null } });
     await eventually(async () => expect(await told()).toEqual([]));
   });

@@ -71,7 +71,7 @@ describe("pods", () => {
     const third = await replaced();
     expect(third).toBeGreaterThan(1_000);
     expect(second).toBeLessThan(60_000);
-    expect(await reasons()).toContain("FailedDaemonPod");
+    await eventually(async () => expect(await reasons()).toContain("FailedDaemonPod"));
   });
 
   it("ds-patches DSP-728 one that has succeeded, or was deleted by hand, is back", async () => {

@@ -63,10 +63,11 @@ describe("a rolling update", () => {
       spec: { patches: [{ selector: {}, patch: { metadata: { annotations: { a: "2" } } } }] },
     });
     await eventually(async () => expect(await sets.pods()).toHaveLength(4));
-    const both = Date.now();
     await eventually(async () => expect(await sets.pods()).toHaveLength(2));
-    // Times of conditions are whole seconds.
-    expect(Date.now() - both).toBeGreaterThan(2_000);
+    for (const { status } of await sets.pods()) {
+      const ready = status?.conditions?.find(({ type }) => type === "Ready");
+      expect(Date.now() - Date.parse(ready?.lastTransitionTime ?? "")).toBeGreaterThanOrEqual(4_000);
+    }
     expect((await sets.pods()).map(({ metadata }) => metadata.annotations?.a)).toEqual(["2", "2"]);
     await sets.settled(2);
   });

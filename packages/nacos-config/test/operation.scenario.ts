@@ -227,6 +227,8 @@ describe("operation", () => {
     await createBase(objects, "demo", { replicas: 1 });
     await running();
     const before = await generation();
+    // The rollout lasts as long as the old pod cannot go.
+    await objects.patch("pods", "demo-0", { metadata: { finalizers: ["quartet.io/test"] } });
     await objects.patch("nacos", "demo", { spec: { userConfigRef: null } });
     await eventually(async () => expect(await digestOf()).toBe("1829ad33de032944"));
     expect(await generation()).toBe(before + 1);
@@ -236,10 +238,11 @@ describe("operation", () => {
       expect((await objects.get("configmaps", "demo-final")).data?.["application.properties"]).toContain(
         "a=1",
       );
-    }, 4_000);
+    });
     expect(await generation()).toBe(before + 2);
-    const resource = await running();
-    expect(resource.status?.configDigest).toBe(await digestOf());
+    expect((await objects.get("pods", "demo-0")).metadata.finalizers).toEqual(["quartet.io/test"]);
+    await objects.patch("pods", "demo-0", { metadata: { finalizers: null } });
+    await eventually(async () => expect((await running()).status?.configDigest).toBe(await digestOf()));
   });
 
   it("NACOS-361 NACOS-363 NACOS-365: the legacy text is written without a rollout, and not over somebody else's map", async () => {

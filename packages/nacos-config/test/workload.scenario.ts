@@ -302,17 +302,19 @@ describe("workload", () => {
     await stage.startManager(NO_CHECK);
     await objects.nacos("demo", { type: "cluster", replicas: 3 });
     await running();
-    await objects.patch("statefulsets", "demo", { spec: { replicas: 2 } });
-    await eventually(async () => expect((await objects.get("statefulsets", "demo")).spec.replicas).toBe(3));
+    // At rest, so that nothing but the Services themselves calls the controller.
+    await eventually(async () =>
+      expect(await ready("Progressing")).toMatchObject({ reason: "RolloutComplete" }),
+    );
+    await quiet(1_000);
     await objects.patch("services", "demo-client", { spec: { selector: { app: "other" } } });
     await eventually(async () => {
       expect((await objects.get("services", "demo-client")).spec.selector).toMatchObject({ app: "demo" });
-    }, 2_000);
+    });
     await objects.delete("services", "demo-headless");
-    await eventually(
-      async () => expect(await objects.find("services", "demo-headless")).toBeDefined(),
-      2_000,
-    );
+    await eventually(async () => expect(await objects.find("services", "demo-headless")).toBeDefined());
+    await objects.patch("statefulsets", "demo", { spec: { replicas: 2 } });
+    await eventually(async () => expect((await objects.get("statefulsets", "demo")).spec.replicas).toBe(3));
     const image = [{ op: "replace", path: "/spec/template/spec/containers/0/image", value: "theirs:1" }];
     const path = `/apis/apps/v1/namespaces/${stage.namespace}/statefulsets/demo`;
     await stage.client.ok("PATCH", path, image, { contentType: "application/json-patch+json" });

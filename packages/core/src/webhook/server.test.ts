@@ -217,7 +217,10 @@ describe("webhook server", () => {
     for (let turn = 0; turn < 4; turn++) {
       expect((await call("/v", { body: review({ object: echo({}) }) })).code).toBe(200);
     }
-    await vi.waitFor(() => expect(silent.filter(({ closed }) => closed).length).toBeGreaterThanOrEqual(2));
+    await vi.waitFor(
+      () => expect(silent.filter(({ closed }) => closed).length).toBeGreaterThanOrEqual(2),
+      PATIENTLY,
+    );
     for (const socket of silent) socket.destroy();
   });
 

@@ -27,7 +27,7 @@ export interface LivePod {
   };
   status?: {
     phase?: string;
-    conditions?: { type: string; status: string }[];
+    conditions?: { type: string; status: string; lastTransitionTime?: string }[];
     containerStatuses?: { restartCount: number }[];
   };
 }
