@@ -18,6 +18,7 @@ function scene({
   user = "eve",
   dryRun = false,
   live = [] as readonly TConfig[],
+  inForce = [config("v1")],
 } = {}) {
   const known = [config("v1"), config("v0", false)];
   const marks: string[] = [];
@@ -33,7 +34,7 @@ function scene({
     client: {
       async list(_kind: object, { labelSelector }: { labelSelector: string }) {
         asked.push(labelSelector);
-        return { items: live };
+        return { items: labelSelector.includes("tars.io/Activated=true") ? inForce : live };
       },
       async patch(
         _kind: object,
@@ -60,6 +61,12 @@ const conflict = (): never => {
 };
 
 describe("marks of other versions", () => {
+  it("TARS-API-005 TARS-V-046 go to the version in force that only the server knows", async () => {
+    const { create, marks } = scene({ inForce: [config("newer")] });
+    expect(await create()).toEqual([]);
+    expect(marks).toEqual(["newer tars.io/Deactivate"]);
+  });
+
   it("TARS-V-052 are tried three times, and then the request is refused in the server's words", async () => {
     const { create, marks } = scene({ answer: conflict });
     expect(await create()).toMatchObject({ refused: expect.stringContaining("somebody else was faster") });

@@ -11,9 +11,7 @@ import type { AdmissionContext, Refusal } from "@quartet/core/webhook";
 import {
   type ConfigFacts,
   familyKey,
-  isInForce,
   isMasterInForce,
-  itemKey,
   MASTER,
   slavesDenial,
   validateConfigDelete,
@@ -29,6 +27,7 @@ import {
   CONFIG_NAME_LABEL,
   DEACTIVATE_LABEL,
   DEACTIVATE_VALUE,
+  DEACTIVATING_LABEL,
   DELETING_LABEL,
   DELETING_VALUE,
   POD_SEQ_LABEL,
@@ -42,6 +41,8 @@ type Answer = readonly [] | Refusal;
 const MAX_MARKS = 32;
 /** Tries of one mark before the request is refused. */
 const MARK_TRIES = 3;
+/** Selector of versions without a mark. */
+const UNMARKED = `!${DEACTIVATE_LABEL},!${DEACTIVATING_LABEL},!${DELETING_LABEL}`;
 
 /** CREATE. */
 export async function createConfig(
@@ -64,14 +65,7 @@ async function liveFamily(
   { request, signal }: AdmissionContext,
   { client }: HookContext,
 ): Promise<ConfigFacts[]> {
-  const labels = {
-    [APP_LABEL]: config.app,
-    [SERVER_LABEL]: config.server ?? "",
-    [CONFIG_NAME_LABEL]: config.configName,
-    [POD_SEQ_LABEL]: MASTER,
-    [ACTIVATED_LABEL]: "true",
-  };
-  const labelSelector = selectorText({ matchLabels: labels });
+  const labelSelector = active(config, MASTER);
   const { items } = await client.list(T_CONFIG, { namespace: namespaceOf(request), labelSelector, signal });
   return items;
 }
@@ -109,10 +103,21 @@ export async function deleteConfig(
   return mark(result.doomed, { [DELETING_LABEL]: DELETING_VALUE }, ctx, context);
 }
 
+/** Selector of the versions of a master and of its slaves. */
+function familyOf({ app, server = "", configName }: DeepReadonly<TConfig>): string {
+  return selectorText({
+    matchLabels: { [APP_LABEL]: app, [SERVER_LABEL]: server, [CONFIG_NAME_LABEL]: configName },
+  });
+}
+
 /** Selector of the slaves of a master. */
-function slaves({ app, server = "", configName }: DeepReadonly<TConfig>): string {
-  const family = { [APP_LABEL]: app, [SERVER_LABEL]: server, [CONFIG_NAME_LABEL]: configName };
-  return `${selectorText({ matchLabels: family })},${POD_SEQ_LABEL}!=${MASTER}`;
+function slaves(config: DeepReadonly<TConfig>): string {
+  return `${familyOf(config)},${POD_SEQ_LABEL}!=${MASTER}`;
+}
+
+/** Selector of the active versions of one member of a family. */
+function active(config: DeepReadonly<TConfig>, podSeq: string): string {
+  return `${familyOf(config)},${selectorText({ matchLabels: { [POD_SEQ_LABEL]: podSeq, [ACTIVATED_LABEL]: "true" } })}`;
 }
 
 /** Marks the versions in force, so that no reader sees two of them (V-046). */
@@ -121,15 +126,19 @@ async function takeOver(
   ctx: AdmissionContext,
   context: HookContext,
 ): Promise<Answer> {
-  const lookups = await context.lookups(ctx.signal);
-  const others = lookups
-    .item(namespaceOf(ctx.request), itemKey(config))
-    .filter((one) => one.metadata.name !== config.metadata.name && isInForce(one));
+  // The version in force may be newer than the cache (API-005).
+  const { items } = await context.client.list(T_CONFIG, {
+    namespace: namespaceOf(ctx.request),
+    labelSelector: `${active(config, config.podSeq ?? MASTER)},${UNMARKED}`,
+    metadataOnly: true,
+    signal: ctx.signal,
+  });
+  const others = items.filter(({ metadata }) => metadata.name !== config.metadata.name);
   return mark(others, { [DEACTIVATE_LABEL]: DEACTIVATE_VALUE }, ctx, context);
 }
 
 async function mark(
-  configs: readonly ConfigFacts[],
+  configs: readonly Pick<ConfigFacts, "metadata">[],
   labels: Readonly<Record<string, string>>,
   { dryRun, signal, request }: AdmissionContext,
   { client }: HookContext,

@@ -41,3 +41,33 @@ it("TARS-V-058 a template that nothing uses goes, also one whose name no label c
   expect((await remove("tt.cpp", {})).answer).toEqual([]);
   expect(await remove("t".repeat(64), {})).toEqual({ answer: [], asked: [] });
 });
+
+/** The answer when the root `a` gets the parent `b`; to the cache every template is a root. */
+async function reparent(liveParentOf: (name: string) => string) {
+  const template = (name: string, parent: string) => ({
+    ...{ apiVersion: "k8s.tars.io/v1beta2", kind: "TTemplate" },
+    ...{ metadata: { name }, spec: { parent } },
+  });
+  const context = {
+    countDenial() {},
+    lookups: async () => ({ template: (_namespace: string, name: string) => template(name, name) }),
+    client: { get: async (_kind: object, { name }: { name: string }) => template(name, liveParentOf(name)) },
+  } as unknown as HookContext;
+  const request = { namespace: "ns1", operation: "UPDATE", kind: { kind: "TTemplate" } };
+  return validating(context)(template("a", "b"), {
+    request,
+    old: template("a", "a"),
+  } as unknown as AdmissionContext);
+}
+
+it("TARS-API-005 TARS-V-057 a cycle that only the server knows of is refused", async () => {
+  expect(await reparent((name) => (name === "b" ? "c" : "a"))).toMatchObject({
+    refused: expect.stringContaining("a -> b -> c -> a"),
+  });
+});
+
+it("TARS-API-005 a chain of any length costs 16 requests", async () => {
+  let requests = 0;
+  expect(await reparent(() => `t${++requests}`)).toEqual([]);
+  expect(requests).toBe(16);
+});

@@ -1,5 +1,5 @@
 /** Validation of requests, by kind and operation. */
-import { type DeepReadonly, type KubeObject, keyOf, selectorText } from "@quartet/core";
+import { type DeepReadonly, isNotFound, type KubeObject, keyOf, selectorText } from "@quartet/core";
 import type { AdmissionContext, Refusal, Validate } from "@quartet/core/webhook";
 import { validateAccount } from "../admission/account.ts";
 import type { Denial } from "../admission/denial.ts";
@@ -33,6 +33,8 @@ type Answer = readonly [] | Refusal;
 
 /** Longest value of a label. */
 const MAX_LABEL = 63;
+/** Ancestors of a template that one request asks the server for; the cache answers for those beyond (API-005). */
+const MAX_LIVE_ANCESTORS = 16;
 
 export type Handler = (
   object: DeepReadonly<KubeObject>,
@@ -103,20 +105,42 @@ async function serverDenial(
   return validateServer({ name, namespace, spec, old, version, templateExists: found });
 }
 
-async function template(
-  object: DeepReadonly<KubeObject>,
-  { request, signal }: AdmissionContext,
-  context: HookContext,
-) {
+async function template(object: DeepReadonly<KubeObject>, ctx: AdmissionContext, context: HookContext) {
+  const { request, signal } = ctx;
+  const old = ctx.old as DeepReadonly<TTemplate> | undefined;
   const wanted = object as DeepReadonly<TTemplate>;
   const namespace = namespaceOf(request);
   const lookups = await context.lookups(signal);
   const { parent } = wanted.spec;
   // A parent that the cache does not know yet has no known parent of its own.
   const fresh = await templateExists(context, lookups, { namespace, name: parent ?? "" }, signal);
+  const moved = old !== undefined && old.spec?.parent !== parent;
+  const live = moved ? await liveAncestors(wanted, ctx, context) : undefined;
   const parentOf = (name: string): string | undefined =>
-    lookups.template(namespace, name)?.spec.parent ?? (fresh && name === parent ? name : undefined);
+    live?.get(name) ??
+    lookups.template(namespace, name)?.spec.parent ??
+    (fresh && name === parent ? name : undefined);
   return verdict(validateTemplate(wanted, { namespace, parentOf }));
+}
+
+/** The parent of each ancestor, by the server: what closes a cycle may be newer than the cache (V-057). */
+async function liveAncestors(
+  { metadata, spec }: DeepReadonly<TTemplate>,
+  { request, signal }: AdmissionContext,
+  { client }: HookContext,
+): Promise<Map<string, string | undefined>> {
+  const parents = new Map<string, string | undefined>();
+  let name: string | undefined = spec.parent;
+  try {
+    while (name && name !== metadata.name && !parents.has(name) && parents.size < MAX_LIVE_ANCESTORS) {
+      const ancestor = await client.get(T_TEMPLATE, { namespace: namespaceOf(request), name }, { signal });
+      parents.set(name, ancestor.spec?.parent);
+      name = parents.get(name);
+    }
+  } catch (error) {
+    if (!isNotFound(error)) throw error;
+  }
+  return parents;
 }
 
 async function deleteTemplate(object: DeepReadonly<KubeObject>, ctx: AdmissionContext, context: HookContext) {
