@@ -441,7 +441,9 @@ describe("workload", () => {
           metadata.deletionTimestamp === undefined &&
           status?.conditions?.some((condition) => condition.type === "Ready" && condition.status === "True"),
       ).length;
-    await eventually(async () => expect(await readyPods()).toBe(3), 60_000);
+    await eventually(async () =>
+      expect((await objects.get("statefulsets", "demo")).status?.readyReplicas).toBe(3),
+    );
     await objects.patch("nacos", "demo", { spec: { env: [{ name: "A", value: "1" }] } });
     await eventually(async () =>
       expect(await ready("Progressing")).toMatchObject({ reason: "WaitingForAvailability" }),

@@ -39,6 +39,11 @@ describe("how many ready pods a change of the pods waits for", () => {
     expect(awaitedPods(set(replicas, available), pods(...ready))).toBe(awaited);
   });
 
+  it("NACOS-465 the StatefulSet counts ready pods that the cache does not know to be", () => {
+    const live = { ...set(3, 0), status: { replicas: 3, readyReplicas: 3, availableReplicas: 0 } };
+    expect(awaitedPods(live, pods(false))).toBe(3);
+  });
+
   it("NACOS-465 waits a minute at most: pods that fail again and again may need it", async () => {
     const clock = fakeClock();
     const memory = createMemoryStore().of("t/demo", "u");

@@ -31,9 +31,10 @@ export function podsToAwait(
  */
 export function awaitedPods(live: DeepReadonly<StatefulSet>, pods: readonly DeepReadonly<Pod>[]): number {
   const { spec, status = {} } = live;
-  const { availableReplicas: available, replicas = 0 } = status;
+  const { availableReplicas: available, readyReplicas = 0, replicas = 0 } = status;
   if (typeof available !== "number") return 0;
-  const ready = nodesOf(live, pods).filter((node) => node.ready).length;
+  // The cache of pods may lag; the status cannot, since the update names its resourceVersion.
+  const ready = Math.max(readyReplicas, nodesOf(live, pods).filter((node) => node.ready).length);
   const down = Math.min(spec.replicas ?? 1, replicas) - available;
   return down > 1 ? Math.max(0, ready - available) : 0;
 }
