@@ -97,6 +97,8 @@ it("TARS-R-074 TARS-R-072 what a pod waits for is its state, and one that ends i
 });
 
 it("TARS-R-021 TARS-R-042 TARS-R-022 a server costs seven requests, at rest and after a restart nothing is written", async () => {
+  // A new manager has the scene's template in its cache; one that lags would ask for it (API-005).
+  await ground.restart();
   const start = Date.now();
   await scene.create("TServer", ECHO, { spec: echoSpec() });
   await eventually(async () => {

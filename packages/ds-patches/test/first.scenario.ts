@@ -172,7 +172,13 @@ describe("DaemonSets with patches", () => {
     await stage.start();
     await sets.create({ patches: [cachePatch("2Ti")] });
     await sets.settled(2);
-    const since = Date.now();
+    // The events of the start are written after its status.
+    const since = await eventually(async () => {
+      const from = Date.now();
+      await new Promise((resolve) => setTimeout(resolve, 1_000));
+      expect(await stage.cost(from)).toEqual([]);
+      return from;
+    });
     await nodes.annotate("n1", { beat: "1" });
     await nodes.label("n2", { unrelated: "yes" });
     await new Promise((resolve) => setTimeout(resolve, 2_000));

@@ -103,7 +103,7 @@ describe("history of a DaemonSet", () => {
         "other99",
       ]);
     });
-    expect((await sets.get()).status?.updateRevision).toBe("other99");
+    await eventually(async () => expect((await sets.get()).status?.updateRevision).toBe("other99"));
     expect(await uids()).toEqual(before);
   });
 

@@ -154,10 +154,14 @@ describe("operation", () => {
   });
 
   it("NACOS-116: a resource that is being deleted gets nothing more", async () => {
-    await stage.startManager(NO_CHECK);
-    await objects.nacos("demo", {}, { finalizers: ["example.org/hold"] });
+    const manager = await stage.startManager(NO_CHECK);
+    await createBase(objects, "demo", { replicas: 1 });
+    await objects.patch("nacos", "demo", { metadata: { finalizers: ["example.org/hold"] } });
     await running();
+    expect(await manager.metrics()).toContain("nacos_config_bytes{");
     await objects.delete("nacos", "demo");
+    // Watches of two kinds keep no order: the gauge goes when the controller has seen the deletion.
+    await eventually(async () => expect(await manager.metrics()).not.toContain("nacos_config_bytes{"));
     await objects.delete("services", "demo-client");
     await quiet(1_500);
     expect(await objects.find("services", "demo-client")).toBeUndefined();

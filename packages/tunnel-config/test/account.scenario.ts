@@ -229,7 +229,7 @@ describe("the account", () => {
     const id = await createTunnel();
     await stage.ingress("a", "a.example.com", "one");
     await eventually(() => expect(stage.hosts(id)).toEqual(["a.example.com", undefined]));
-    await eventually(async () => expect((await stage.document(id))?.syncStatus).toBe("Synced"));
+    await stage.recorded(id);
     const backend = { service: { name: "web", port: { number: 80 } } };
     // Few and long: each stands in the document twice.
     const paths = Array.from({ length: 1_000 }, (_, index) => ({

@@ -32,7 +32,7 @@ describe("cost", () => {
     };
     await Promise.all(Array.from({ length: 10 }, writer));
     await eventually(() => expect(stage.hosts(id)).toHaveLength(51));
-    await eventually(async () => expect((await stage.document(id))?.syncStatus).toBe("Synced"));
+    await stage.recorded(id);
     const document = (await stage.document(id))!;
     expect(Object.keys(document.sources)).toHaveLength(51);
     expect(stage.puts().length - before).toBeLessThanOrEqual(10);

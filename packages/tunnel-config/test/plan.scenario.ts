@@ -89,7 +89,7 @@ describe("commands", () => {
     const id = await stage.activeTunnel("main");
     await stage.ingress("a", "a.example.com", "one");
     await eventually(() => expect(stage.hosts(id)).toEqual(["a.example.com", undefined]));
-    await eventually(async () => expect((await stage.document(id))?.syncStatus).toBe("Synced"));
+    await stage.recorded(id);
     const inStep = { tunnelId: id, objects: ["ClusterTunnel/main"], rules: 1, unsent: [], foreign: [] };
     expect(await planned()).toMatchObject(inStep);
 

@@ -40,7 +40,7 @@ describe("ends of the manager", () => {
     for (const name of ["a", "b"]) await stage.ingress(name, `${name}.example.com`, name);
     await stage.create("TunnelBinding", "c", binding("c.example.com"));
     await eventually(() => expect(stage.hosts(id)).toHaveLength(4));
-    await eventually(async () => expect((await stage.document(id))?.syncStatus).toBe("Synced"));
+    await stage.recorded(id);
     await manager.stop();
     await stage.remove("Ingress", "a");
     await stage.remove("TunnelBinding", "c");

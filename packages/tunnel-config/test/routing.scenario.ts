@@ -122,8 +122,13 @@ describe("routing", () => {
     await eventually(() =>
       expect(stage.hosts(id)).toEqual(["a.example.com", "b.example.com", "c.example.com", undefined]),
     );
-    const { syncStatus, rejected } = (await stage.document(id))!;
-    expect([syncStatus, rejected]).toMatchObject(["Synced", [{ source: `Ingress/${stage.namespace}/bad` }]]);
+    await eventually(async () => {
+      const { syncStatus, rejected } = (await stage.document(id))!;
+      expect([syncStatus, rejected]).toMatchObject([
+        "Synced",
+        [{ source: `Ingress/${stage.namespace}/bad` }],
+      ]);
+    });
     const [rule] = (await stage.get("Ingress", "bad")).spec.rules;
     rule.http.paths[0].backend.service.name = "cured";
     await stage.patch("Ingress", "bad", { spec: { rules: [rule] } });

@@ -1,4 +1,5 @@
 /** The stage of a scenario with the tunnel controllers and a Cloudflare API of its own. */
+
 import { seconds } from "@quartet/core";
 import { type CloudflareDouble, createCloudflareDouble, DEFAULT_TOKEN } from "@quartet/testing";
 import {
@@ -9,6 +10,7 @@ import {
   type TestManager,
 } from "@quartet/testing/stage";
 import { afterAll, afterEach, beforeAll, expect } from "vitest";
+import { aggregate } from "../../src/desired/aggregate.ts";
 import type { ConfigDocument } from "../../src/desired/document.ts";
 import { createTunnelModule, tunnelModule } from "../../src/index.ts";
 import { takeTurn } from "./lock.ts";
@@ -73,6 +75,8 @@ export interface TunnelStage extends CommonStage {
   ingress(name: string, host: string, service: string, path?: string): Promise<void>;
   /** Stored document of a tunnel. */
   document(tunnelId: string): Promise<ConfigDocument | undefined>;
+  /** Waits until the stored document, which is written after the account, says what the account has. */
+  recorded(tunnelId: string): Promise<void>;
   /** Configuration in the account. */
   remote(tunnelId: string): Loose;
   /** Hosts of it, in their order. */
@@ -172,6 +176,11 @@ export async function openStage(): Promise<TunnelStage> {
       const text = (await find("ConfigMap", `tunnel-config-${tunnelId}`))?.data["config.json"];
       return text === undefined ? undefined : JSON.parse(text);
     },
+    recorded: (tunnelId) =>
+      eventually(async () => {
+        const { syncStatus, sources = {} } = (await own.document(tunnelId)) ?? {};
+        expect([syncStatus, aggregate(sources).config]).toEqual(["Synced", own.remote(tunnelId)]);
+      }),
     remote: (tunnelId) => cloudflare.state.tunnels.get(tunnelId)?.config,
     hosts: (tunnelId) => (own.remote(tunnelId)?.ingress ?? []).map(({ hostname }: Loose) => hostname),
     async ready(kind, name) {
